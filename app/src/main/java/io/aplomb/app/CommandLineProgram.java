@@ -14,8 +14,8 @@ import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleCommand;
 import io.aplomb.daemon.console.LogsCommand;
 import io.aplomb.doctor.DoctorCommand;
-import io.aplomb.doctor.HouseDoctor;
-import io.aplomb.doctor.hostconfig.HouseSystem;
+import io.aplomb.doctor.LocalDiagnostics;
+import io.aplomb.doctor.hostconfig.HostConfigurator;
 import io.aplomb.doctor.hostconfig.SystemCommand;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.logging.LogFormat;
@@ -23,8 +23,8 @@ import io.aplomb.host.logging.Logging;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
-import io.aplomb.host.text.Options;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.demo.DemoCommand;
@@ -87,75 +87,75 @@ final class CommandLineProgram {
         this.err = err;
     }
 
-    int run(String... words) {
-        if (words.length > 0 && words[0].equals("help")) {
-            String[] asked = Arrays.copyOfRange(words, 1, words.length + 1);
-            asked[words.length - 1] = "--help";
-            return run(asked);
+    int run(String... arguments) {
+        if (arguments.length > 0 && arguments[0].equals("help")) {
+            String[] helpArguments = Arrays.copyOfRange(arguments, 1, arguments.length + 1);
+            helpArguments[arguments.length - 1] = "--help";
+            return run(helpArguments);
         }
-        if (words.length == 1 && words[0].equals("version")) {
+        if (arguments.length == 1 && arguments[0].equals("version")) {
             return run("--version");
         }
-        List<String> all = Arrays.asList(words);
-        int cut = foreignWord(words);
+        List<String> all = Arrays.asList(arguments);
+        int cut = foreignCommandIndex(arguments);
         if (cut < 0) {
-            return commandLine(List.of()).execute(words);
+            return commandLine(List.of()).execute(arguments);
         }
         if (cut == 0) {
             // Fast path: the commands whose startup time matters do not load picocli.
-            return foreign(words[0], all.subList(1, words.length));
+            return foreign(arguments[0], all.subList(1, arguments.length));
         }
-        return commandLine(all.subList(cut + 1, words.length))
-                .execute(Arrays.copyOf(words, cut + 1));
+        return commandLine(all.subList(cut + 1, arguments.length))
+                .execute(Arrays.copyOf(arguments, cut + 1));
     }
 
     /** Returns the index of a command with its own syntax, or -1 if the first command is another one or there is none. */
-    private int foreignWord(String... words) {
-        for (int i = 0; i < words.length; i++) {
-            if (words[i].equals(LOG_FORMAT)) {
+    private int foreignCommandIndex(String... arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i].equals(LOG_FORMAT)) {
                 i++;
-            } else if (!words[i].startsWith("-")) {
-                return foreign.containsKey(words[i]) ? i : -1;
+            } else if (!arguments[i].startsWith("-")) {
+                return foreign.containsKey(arguments[i]) ? i : -1;
             }
         }
         return -1;
     }
 
-    private int foreign(String command, List<String> words) {
-        boolean help = words.equals(List.of("--help")) || words.equals(List.of("-h"));
+    private int foreign(String command, List<String> arguments) {
+        boolean help = arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"));
         if (command.equals(PROXY) && help) {
             out.println(ProxyUsage.text());
             return OK;
         }
-        return Objects.requireNonNull(foreign.get(command)).applyAsInt(words);
+        return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
     }
 
-    private CommandLine commandLine(List<String> foreignWords) {
+    private CommandLine commandLine(List<String> foreignArguments) {
         CommandSpec root = root();
         Map<String, ToIntFunction<ParseResult>> actions = new HashMap<>();
-        foreign.keySet().forEach(name -> actions.put(name, _ -> foreign(name, foreignWords)));
+        foreign.keySet().forEach(name -> actions.put(name, _ -> foreign(name, foreignArguments)));
         actions.putAll(ownActions(root));
         foreign.keySet()
-                .forEach(name -> root.addSubcommand(name, failingWithOne(foreignSpec(name))));
-        root.addSubcommand(DaemonRun.NAME, failingWithOne(helped(daemonCommand())));
-        root.addSubcommand(LinksCommand.NAME, failingWithOne(helped(LinksCommand.spec())));
-        root.addSubcommand(ExplainCommand.NAME, failingWithOne(helped(ExplainCommand.spec())));
-        root.addSubcommand(TimelineCommand.NAME, failingWithOne(helped(TimelineCommand.spec())));
+                .forEach(name -> root.addSubcommand(name, withExitCodeOne(foreignSpec(name))));
+        root.addSubcommand(DaemonRun.NAME, withExitCodeOne(withHelp(daemonCommand())));
+        root.addSubcommand(LinksCommand.NAME, withExitCodeOne(withHelp(LinksCommand.spec())));
+        root.addSubcommand(ExplainCommand.NAME, withExitCodeOne(withHelp(ExplainCommand.spec())));
+        root.addSubcommand(TimelineCommand.NAME, withExitCodeOne(withHelp(TimelineCommand.spec())));
         root.addSubcommand(
-                AvailabilityCommand.NAME, failingWithOne(helped(AvailabilityCommand.spec())));
-        root.addSubcommand(ConsoleCommand.NAME, failingWithOne(helped(ConsoleCommand.spec())));
-        root.addSubcommand(LogsCommand.NAME, failingWithOne(helped(LogsCommand.spec())));
-        root.addSubcommand(ConfigurationCommand.NAME, helped(ConfigurationCommand.spec()));
-        root.addSubcommand(DoctorCommand.NAME, failingWithOne(helped(DoctorCommand.spec())));
-        root.addSubcommand(SystemCommand.NAME, failingWithOne(helped(SystemCommand.spec())));
-        root.addSubcommand(ProbeCommand.NAME, failingWithOne(helped(ProbeCommand.spec())));
-        root.addSubcommand(COMPLETION, failingWithOne(helped(completionCommand())));
-        root.addSubcommand(LabCommand.NAME, helped(LabCommand.spec()));
-        root.addSubcommand(LabCommand.SUPERVISOR, failingWithOne(LabCommand.supervisorSpec()));
-        root.addSubcommand(DemoCommand.NAME, failingWithOne(helped(DemoCommand.spec())));
-        root.addSubcommand(DemoCommands.SERVER, failingWithOne(DemoCommand.serverSpec()));
-        root.addSubcommand(DemoCommands.PLATFORM, failingWithOne(DemoCommand.platformSpec()));
-        root.addSubcommand(DemoCommands.LOOPBACK_ROUTER, failingWithOne(DemoCommand.routerSpec()));
+                AvailabilityCommand.NAME, withExitCodeOne(withHelp(AvailabilityCommand.spec())));
+        root.addSubcommand(ConsoleCommand.NAME, withExitCodeOne(withHelp(ConsoleCommand.spec())));
+        root.addSubcommand(LogsCommand.NAME, withExitCodeOne(withHelp(LogsCommand.spec())));
+        root.addSubcommand(ConfigurationCommand.NAME, withHelp(ConfigurationCommand.spec()));
+        root.addSubcommand(DoctorCommand.NAME, withExitCodeOne(withHelp(DoctorCommand.spec())));
+        root.addSubcommand(SystemCommand.NAME, withExitCodeOne(withHelp(SystemCommand.spec())));
+        root.addSubcommand(ProbeCommand.NAME, withExitCodeOne(withHelp(ProbeCommand.spec())));
+        root.addSubcommand(COMPLETION, withExitCodeOne(withHelp(completionCommand())));
+        root.addSubcommand(LabCommand.NAME, withHelp(LabCommand.spec()));
+        root.addSubcommand(LabCommand.SUPERVISOR, withExitCodeOne(LabCommand.supervisorSpec()));
+        root.addSubcommand(DemoCommand.NAME, withExitCodeOne(withHelp(DemoCommand.spec())));
+        root.addSubcommand(DemoCommands.SERVER, withExitCodeOne(DemoCommand.serverSpec()));
+        root.addSubcommand(DemoCommands.PLATFORM, withExitCodeOne(DemoCommand.platformSpec()));
+        root.addSubcommand(DemoCommands.LOOPBACK_ROUTER, withExitCodeOne(DemoCommand.routerSpec()));
 
         CommandLine line = new CommandLine(root);
         line.setExecutionStrategy(result -> execute(result, actions));
@@ -176,7 +176,7 @@ final class CommandLineProgram {
                 entry(LinksCommand.NAME, new LinksCommand(out, err)::run),
                 entry(
                         ExplainCommand.NAME,
-                        command -> new ExplainCommand(out, err, this::liveBase).run(command)),
+                        command -> new ExplainCommand(out, err, this::liveCib).run(command)),
                 entry(
                         AvailabilityCommand.NAME,
                         new AvailabilityCommand(
@@ -199,28 +199,28 @@ final class CommandLineProgram {
                         new TimelineCommand(
                                         System.getenv(),
                                         this::clusterEvents,
-                                        () -> LabEvents.ofLabsUp(System.getenv()),
+                                        () -> LabEvents.ofRunningLabs(System.getenv()),
                                         out,
                                         err)
                                 ::run),
                 entry(COMPLETION, command -> completion(root, command)),
                 entry(LabCommand.NAME, lab::run),
                 entry(LabCommand.SUPERVISOR, lab::supervise),
-                entry(DemoCommand.NAME, demo::play),
+                entry(DemoCommand.NAME, demo::run),
                 entry(DemoCommands.SERVER, demo::serve),
-                entry(DemoCommands.PLATFORM, demo::playInLab),
+                entry(DemoCommands.PLATFORM, demo::runInLab),
                 entry(DemoCommands.LOOPBACK_ROUTER, demo::route));
     }
 
     private int configuration(ParseResult command) {
         Map<String, String> environment = System.getenv();
-        String person =
+        String user =
                 environment.getOrDefault(
                         "SUDO_USER",
                         environment.getOrDefault("USER", System.getProperty("user.name", "")));
         return new ConfigurationCommand(
                         new AplombPlatform(environment).configurations(),
-                        person,
+                        user,
                         System.in,
                         out,
                         err)
@@ -231,7 +231,7 @@ final class CommandLineProgram {
         Map<String, String> environment = System.getenv();
         return new DoctorCommand(
                 environment,
-                new HouseDoctor(
+                new LocalDiagnostics(
                         environment, EventJournal.nodeName(environment), ProgramVersion.number()),
                 new AplombPlatform(environment).others(),
                 operatingSystem()::offer,
@@ -243,10 +243,10 @@ final class CommandLineProgram {
         Map<String, String> environment = System.getenv();
         String machine = EventJournal.nodeName(environment);
         return new SystemCommand(
-                new HouseSystem(environment, machine, ProgramVersion.number()),
+                new HostConfigurator(environment, machine, ProgramVersion.number()),
                 machine,
                 new AplombPlatform(environment).others(),
-                SpokenLanguage.isFrench(Optional.empty(), environment),
+                MessageLanguage.isFrench(Optional.empty(), environment),
                 System.in,
                 out,
                 err);
@@ -254,9 +254,9 @@ final class CommandLineProgram {
 
     private static int execute(
             ParseResult result, Map<String, ToIntFunction<ParseResult>> actions) {
-        Integer helped = CommandLine.executeHelpRequest(result);
-        if (helped != null) {
-            return helped;
+        Integer helpExitCode = CommandLine.executeHelpRequest(result);
+        if (helpExitCode != null) {
+            return helpExitCode;
         }
         Logging.use(result.matchedOptionValue(LOG_FORMAT, LogFormat.HUMAN));
         if (!result.hasSubcommand()) {
@@ -294,11 +294,11 @@ final class CommandLineProgram {
                                         .versionHelp(true)
                                         .description("Print the version and exit.")
                                         .build())
-                        .addOption(Options.help());
+                        .addOption(CliOptions.help());
         root.usageMessage()
                 .description("A high-availability platform in one program.")
                 .synopsisSubcommandLabel("COMMAND");
-        return failingWithOne(root);
+        return withExitCodeOne(root);
     }
 
     private static CommandSpec foreignSpec(String name) {
@@ -323,7 +323,7 @@ final class CommandLineProgram {
                             MonUsage.optionNames());
             case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
             case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
-            default -> foreignSpec(name, ClusterUsage.about(name), List.of());
+            default -> foreignSpec(name, ClusterUsage.description(name), List.of());
         };
     }
 
@@ -340,7 +340,7 @@ final class CommandLineProgram {
         CommandSpec command = CommandSpec.create().name(DaemonRun.NAME);
         command.usageMessage().description(DaemonRun.ABOUT);
         command.addOption(
-                Options.text(
+                CliOptions.text(
                         STATE,
                         "DIR",
                         "Directory for persistent state (default: $APLOMB_STATE, else"
@@ -365,11 +365,11 @@ final class CommandLineProgram {
         return command;
     }
 
-    private static CommandSpec helped(CommandSpec command) {
-        return command.addOption(Options.help());
+    private static CommandSpec withHelp(CommandSpec command) {
+        return command.addOption(CliOptions.help());
     }
 
-    private static CommandSpec failingWithOne(CommandSpec command) {
+    private static CommandSpec withExitCodeOne(CommandSpec command) {
         command.exitCodeOnInvalidInput(FAILED);
         command.exitCodeOnExecutionException(FAILED);
         return command;
@@ -383,19 +383,19 @@ final class CommandLineProgram {
     /** Returns the events recorded by all cluster nodes, if a node runs on this machine. */
     private Optional<String> clusterEvents() {
         return Files.exists(StateDirectory.of(System.getenv()).socket())
-                ? asked("cluster", "events").map(lines -> new String(lines, StandardCharsets.UTF_8))
+                ? runPcs("cluster", "events").map(lines -> new String(lines, StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
     /** Returns the live CIB, as {@code pcs cluster cib} prints it. */
-    private Optional<byte[]> liveBase() {
-        return asked("cluster", "cib");
+    private Optional<byte[]> liveCib() {
+        return runPcs("cluster", "cib");
     }
 
     /** Runs a pcs command against the live cluster and returns its output. On failure, prints the error and returns empty. */
-    private Optional<byte[]> asked(String... words) {
-        ByteArrayOutputStream base = new ByteArrayOutputStream();
-        PrintStream into = new PrintStream(base, false, StandardCharsets.UTF_8);
+    private Optional<byte[]> runPcs(String... arguments) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream into = new PrintStream(output, false, StandardCharsets.UTF_8);
         int code =
                 new ClusterRun(
                                 System.getenv(),
@@ -403,8 +403,8 @@ final class CommandLineProgram {
                                 into,
                                 err,
                                 Engine.agents(System.getenv()))
-                        .run("pcs", List.of(words));
+                        .run("pcs", List.of(arguments));
         into.flush();
-        return code == 0 ? Optional.of(base.toByteArray()) : Optional.empty();
+        return code == 0 ? Optional.of(output.toByteArray()) : Optional.empty();
     }
 }

@@ -3,13 +3,13 @@ package io.aplomb.app;
 import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyProgram;
 import io.aplomb.cluster.agent.AgentLibrary;
-import io.aplomb.cluster.agent.AgentPlaces;
-import io.aplomb.cluster.node.LiveNodes;
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.LocalAgents;
-import io.aplomb.daemon.console.Services;
+import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -38,13 +38,13 @@ final class Engine {
             all.put(StateDirectory.VARIABLE, state.path().toString());
         }
         try (EventJournal events = EventJournal.open(all, "cluster")) {
-            NodeSettings settings = NodeSettings.usual(launcher()).telling(events);
+            NodeSettings settings = NodeSettings.defaults(launcher()).withEventSink(events);
             return new DaemonRun(
                             ProgramVersion.number(),
                             all,
-                            new LiveNodes(settings),
+                            new LiveNodeFactory(settings),
                             agents(state),
-                            Services.of(all),
+                            ConsoleRpcServices.of(all),
                             ProcessSignals::installForCluster,
                             err)
                     .run(state);
@@ -57,7 +57,7 @@ final class Engine {
     }
 
     private static AgentCatalog agents(StateDirectory state) {
-        return new LocalAgents(new AgentLibrary(AgentPlaces.of("", state.path())));
+        return new LocalAgents(new AgentLibrary(AgentPaths.of("", state.path())));
     }
 
     /** Returns the executable that agents call to reach the cluster. */

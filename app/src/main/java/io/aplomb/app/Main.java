@@ -9,7 +9,7 @@ import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
-import io.aplomb.host.process.Tether;
+import io.aplomb.host.process.ParentDeathWatcher;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.vip.cli.VrrpRun;
@@ -26,24 +26,24 @@ public final class Main {
     private Main() {}
 
     /** Runs the command given by the arguments and exits with its exit code. */
-    public static void main(String[] words) {
-        if (words.length > 0 && words[0].equals(CommandLineProgram.PROXY)) {
-            ProcessSignals.dieOfInterrupt();
+    public static void main(String[] arguments) {
+        if (arguments.length > 0 && arguments[0].equals(CommandLineProgram.PROXY)) {
+            ProcessSignals.useDefaultSigint();
         } else {
-            ProcessName.take();
+            ProcessName.apply();
         }
-        Tether.watch(System.getenv());
-        System.exit(run(words, System.getenv(), System.out, System.err));
+        ParentDeathWatcher.watch(System.getenv());
+        System.exit(run(arguments, System.getenv(), System.out, System.err));
     }
 
     static int run(
-            String[] words, Map<String, String> environment, PrintStream out, PrintStream err) {
+            String[] arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
         return new CommandLineProgram(
                         foreign(environment, out, err),
                         directory -> Engine.daemon(environment, err, directory),
                         out,
                         err)
-                .run(words);
+                .run(arguments);
     }
 
     private static Map<String, ToIntFunction<List<String>>> foreign(
@@ -51,7 +51,7 @@ public final class Main {
         Map<String, ToIntFunction<List<String>>> commands = new HashMap<>();
         commands.put(
                 CommandLineProgram.PROXY,
-                words ->
+                arguments ->
                         new ProxyRun(
                                         Engine.program(),
                                         environment,
@@ -59,10 +59,10 @@ public final class Main {
                                         out,
                                         err,
                                         ProgramVersion.number())
-                                .run(words));
+                                .run(arguments));
         commands.put(
                 CommandLineProgram.VRRP,
-                words ->
+                arguments ->
                         new VrrpRun(
                                         environment,
                                         ProcessSignals::installForVrrp,
@@ -72,28 +72,28 @@ public final class Main {
                                                         environment),
                                         out,
                                         err)
-                                .run(words));
+                                .run(arguments));
         commands.put(
                 CommandLineProgram.MON,
-                words ->
+                arguments ->
                         new MonRun(environment, ProcessSignals::installForMon, out, err)
-                                .run(words));
+                                .run(arguments));
         commands.put(
                 CommandLineProgram.MONCMD,
-                words -> new MoncmdRun(environment, out, err).run(words));
+                arguments -> new MoncmdRun(environment, out, err).run(arguments));
         commands.put(
                 CommandLineProgram.SIMULATE,
-                words ->
-                        new SimulateRun(environment, System.in, out, err, Instant::now).run(words));
+                arguments ->
+                        new SimulateRun(environment, System.in, out, err, Instant::now).run(arguments));
         for (String program : ClusterUsage.programs()) {
-            commands.put(program, words -> clusterRun(environment, out, err).run(program, words));
+            commands.put(program, arguments -> clusterRun(environment, out, err).run(program, arguments));
         }
-        for (String word : ClusterUsage.pcsWords()) {
+        for (String subcommand : ClusterUsage.pcsSubcommands()) {
             commands.put(
-                    word,
-                    words -> {
-                        List<String> all = new ArrayList<>(words);
-                        all.addFirst(word);
+                    subcommand,
+                    arguments -> {
+                        List<String> all = new ArrayList<>(arguments);
+                        all.addFirst(subcommand);
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }

@@ -20,7 +20,7 @@ class CommandLineProgramTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
-    void wordsAfterProxy_reachItUntouched() {
+    void argumentsAfterProxy_arePassedUnchanged() {
         assertThat(
                         run(
                                 "proxy",
@@ -47,14 +47,14 @@ class CommandLineProgramTest {
     }
 
     @Test
-    void optionsOfTheRoot_mayStandBeforeProxy() {
+    void rootOptions_mayPrecedeProxy() {
         assertThat(run("--log-format", "human", "proxy", "-c")).isEqualTo(42);
         assertThat(run("--log-format=HUMAN", "proxy", "-c")).isEqualTo(42);
         assertThat(proxied).containsExactly(List.of("-c"), List.of("-c"));
     }
 
     @Test
-    void wrongWords_giveExitCodeOneAndTheUsage() {
+    void invalidArguments_giveExitCodeOneAndTheUsage() {
         assertThat(run("serve")).isEqualTo(1);
         assertThat(run()).isEqualTo(1);
         assertThat(run("--log-format", "xml", "proxy")).isEqualTo(1);
@@ -69,7 +69,7 @@ class CommandLineProgramTest {
     }
 
     @Test
-    void help_isThereForWordsOfWords() {
+    void help_existsForNestedSubcommands() {
         assertThat(run("lab", "logs", "--help")).isZero();
         assertThat(text(out)).contains("Usage: aplomb lab logs", "--follow");
     }
@@ -82,19 +82,19 @@ class CommandLineProgramTest {
     }
 
     @Test
-    void vrrp_getsItsWordsAsTheyAre() {
+    void vrrp_getsItsArgumentsUnchanged() {
         assertThat(run("--log-format", "json", "vrrp", "-nl", "-f", "x")).isEqualTo(43);
         assertThat(virtual).containsExactly(List.of("-nl", "-f", "x"));
     }
 
     @Test
-    void simulate_getsItsWordsAsTheyAre() {
+    void simulate_getsItsArgumentsUnchanged() {
         assertThat(run("simulate", "-Sx", "cib.xml")).isEqualTo(44);
         assertThat(simulated).containsExactly(List.of("-Sx", "cib.xml"));
     }
 
     @Test
-    void resource_getsItsWordsAsTheyAre() {
+    void resource_getsItsArgumentsUnchanged() {
         assertThat(run("resource", "create", "vip", "-f", "x", "--force")).isEqualTo(45);
         assertThat(resources).containsExactly(List.of("create", "vip", "-f", "x", "--force"));
     }
@@ -115,28 +115,28 @@ class CommandLineProgramTest {
         assertThat(run("completion", "fish")).isEqualTo(1);
     }
 
-    private int run(String... words) {
+    private int run(String... arguments) {
         var program =
                 new CommandLineProgram(
                         Map.of(
                                 "proxy",
-                                proxyWords -> {
-                                    proxied.add(List.copyOf(proxyWords));
+                                proxyArguments -> {
+                                    proxied.add(List.copyOf(proxyArguments));
                                     return 42;
                                 },
                                 "vrrp",
-                                vrrpWords -> {
-                                    virtual.add(List.copyOf(vrrpWords));
+                                vrrpArguments -> {
+                                    virtual.add(List.copyOf(vrrpArguments));
                                     return 43;
                                 },
                                 "simulate",
-                                simulateWords -> {
-                                    simulated.add(List.copyOf(simulateWords));
+                                simulateArguments -> {
+                                    simulated.add(List.copyOf(simulateArguments));
                                     return 44;
                                 },
                                 "resource",
-                                resourceWords -> {
-                                    resources.add(List.copyOf(resourceWords));
+                                resourceArguments -> {
+                                    resources.add(List.copyOf(resourceArguments));
                                     return 45;
                                 }),
                         directory -> {
@@ -145,7 +145,7 @@ class CommandLineProgramTest {
                         },
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8));
-        return program.run(words);
+        return program.run(arguments);
     }
 
     private static String text(ByteArrayOutputStream stream) {

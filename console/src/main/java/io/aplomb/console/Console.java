@@ -1,20 +1,20 @@
 package io.aplomb.console;
 
-import io.aplomb.console.access.Provenance;
+import io.aplomb.console.access.OriginCheck;
 import io.aplomb.console.access.Sessions;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.api.Api;
-import io.aplomb.console.api.Json;
-import io.aplomb.console.api.Services;
+import io.aplomb.console.api.JsonResponses;
+import io.aplomb.console.api.ApiServices;
 import io.aplomb.console.audit.AuditLog;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.console.http.Gzip;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import io.aplomb.console.http.Request;
 import io.aplomb.console.http.WebServer;
-import io.aplomb.console.live.Live;
-import io.aplomb.console.pages.Pages;
+import io.aplomb.console.live.StatusSampler;
+import io.aplomb.console.pages.StaticPages;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,7 +32,7 @@ public final class Console implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
     /** Security headers: same-origin resources only, no inline scripts, no framing. Inline style attributes are allowed because plots and bar widths need them. */
-    private static final Map<String, String> SECURITY =
+    private static final Map<String, String> SECURITY_HEADERS =
             Map.of(
                     "Content-Security-Policy",
                     "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr"
@@ -51,50 +51,50 @@ public final class Console implements Closeable {
                     "same-origin");
 
     /** Smaller bodies fit in one packet and are not worth compressing. */
-    private static final int WORTH_PACKING_BYTES = 1_400;
+    private static final int MIN_COMPRESSED_BYTES = 1_400;
 
     private final Api api;
-    private final Pages pages = new Pages();
-    private final Provenance provenance;
-    private final Live live;
+    private final StaticPages pages = new StaticPages();
+    private final OriginCheck originCheck;
+    private final StatusSampler live;
     private final Sessions sessions;
     private final WebServer server;
     private final Optional<Path> firstToken;
 
-    private Console(Settings settings, Platform platform) throws IOException {
-        TokenStore tokens = new TokenStore(settings.folder());
-        this.firstToken = tokens.makeFirst();
-        this.provenance = new Provenance(settings.names());
-        provenance.accept(settings.address().getHostString());
-        AuditLog audit = new AuditLog(settings.folder());
-        this.live = new Live(platform, Json.GSON);
+    private Console(ConsoleSettings settings, Platform platform) throws IOException {
+        TokenStore tokens = new TokenStore(settings.directory());
+        this.firstToken = tokens.createInitialToken();
+        this.originCheck = new OriginCheck(settings.names());
+        originCheck.accept(settings.address().getHostString());
+        AuditLog audit = new AuditLog(settings.directory());
+        this.live = new StatusSampler(platform, JsonResponses.GSON);
         this.sessions = new Sessions(tokens, SystemClock.INSTANCE);
         this.api =
                 new Api(
-                        new Services(platform, live, tokens, sessions, audit),
+                        new ApiServices(platform, live, tokens, sessions, audit),
                         SystemClock.INSTANCE);
         try {
-            this.server = WebServer.open(settings.address(), settings.tls(), this::answer);
+            this.server = WebServer.open(settings.address(), settings.tls(), this::handle);
         } catch (IOException refused) {
             live.close();
             throw refused;
         }
-        Thread.ofVirtual().name("console-names").start(this::learnOwnNames);
+        Thread.ofVirtual().name("console-names").start(this::acceptLocalHostNames);
     }
 
     /** Accepts the machine's own host names in requests. May block for a long time if DNS is down. */
-    private void learnOwnNames() {
+    private void acceptLocalHostNames() {
         try {
             InetAddress self = InetAddress.getLocalHost();
-            provenance.accept(self.getHostName());
-            provenance.accept(self.getCanonicalHostName());
-        } catch (UnknownHostException nameless) {
-            LOG.debug("Cannot resolve the local host name.", nameless);
+            originCheck.accept(self.getHostName());
+            originCheck.accept(self.getCanonicalHostName());
+        } catch (UnknownHostException unresolved) {
+            LOG.debug("Cannot resolve the local host name.", unresolved);
         }
     }
 
     /** Starts the console. */
-    public static Console start(Settings settings, Platform platform) throws IOException {
+    public static Console start(ConsoleSettings settings, Platform platform) throws IOException {
         return new Console(settings, platform);
     }
 
@@ -110,47 +110,47 @@ public final class Console implements Closeable {
 
     /** Returns the URL fragment of a link that logs the administrator in once, within ten minutes. Browsers do not send fragments, so servers do not log them. @return empty if there is no administrator */
     public Optional<String> invitation() throws IOException {
-        return sessions.invite().map(word -> "#log-in=" + word);
+        return sessions.invite().map(code -> "#log-in=" + code);
     }
 
-    private Reply answer(Request request) {
+    private Reply handle(Request request) {
         Reply reply;
         try {
-            reply = allowed(request);
-        } catch (RefusedException refused) {
-            reply = Json.refusal(refused);
+            reply = route(request);
+        } catch (HttpStatusException refused) {
+            reply = JsonResponses.error(refused);
         } catch (RuntimeException bug) {
             LOG.error("The console failed to handle {} {}.", request.method(), request.path(), bug);
             reply =
-                    Json.refusal(
-                            new RefusedException(
-                                    RefusedException.BUG,
+                    JsonResponses.error(
+                            new HttpStatusException(
+                                    HttpStatusException.INTERNAL_ERROR,
                                     "Internal error in the console.",
                                     "See the console's log for details."));
         }
-        for (Map.Entry<String, String> field : SECURITY.entrySet()) {
+        for (Map.Entry<String, String> field : SECURITY_HEADERS.entrySet()) {
             reply = reply.with(field.getKey(), field.getValue());
         }
         return reply;
     }
 
-    private Reply allowed(Request request) throws RefusedException {
+    private Reply route(Request request) throws HttpStatusException {
         try {
-            provenance.check(request);
-        } catch (RefusedException foreign) {
-            api.foreign(request, foreign);
-            throw foreign;
+            originCheck.check(request);
+        } catch (HttpStatusException rejected) {
+            api.auditCrossSite(request, rejected);
+            throw rejected;
         }
         return request.path().startsWith("/api/")
-                ? packed(request, api.answer(request))
-                : pages.answer(request);
+                ? compressed(request, api.handle(request))
+                : pages.handle(request);
     }
 
-    private static Reply packed(Request request, Reply reply) {
-        return reply instanceof Reply.Whole whole
-                        && whole.body().length >= WORTH_PACKING_BYTES
-                        && request.takesGzip()
-                ? new Reply.Whole(whole.status(), whole.fields(), Gzip.whole(whole.body()))
+    private static Reply compressed(Request request, Reply reply) {
+        return reply instanceof Reply.Buffered whole
+                        && whole.body().length >= MIN_COMPRESSED_BYTES
+                        && request.acceptsGzip()
+                ? new Reply.Buffered(whole.status(), whole.fields(), Gzip.compress(whole.body()))
                         .with("Content-Encoding", Gzip.NAME)
                 : reply;
     }

@@ -29,9 +29,9 @@ class EventStreamTest {
     private static final int VIEWERS = 100;
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
-    private static HttpResponse<InputStream> look(RunningConsole console, String coding)
+    private static HttpResponse<InputStream> openStream(RunningConsole console, String coding)
             throws Exception {
         var request =
                 console.request("GET", RunningConsole.API + "/events", "")
@@ -56,17 +56,17 @@ class EventStreamTest {
     @Test
     void hundredViewers_costThePlatformNoMoreThanOne() throws Exception {
         var platform = new FakePlatform(System::currentTimeMillis);
-        try (RunningConsole console = RunningConsole.start(folder, platform)) {
+        try (RunningConsole console = RunningConsole.start(directory, platform)) {
             List<BufferedReader> viewers = new ArrayList<>();
             for (int i = 0; i < VIEWERS; i++) {
-                viewers.add(lines(look(console, "identity").body()));
+                viewers.add(lines(openStream(console, "identity").body()));
             }
             for (BufferedReader viewer : viewers) {
                 assertThat(reaches(viewer, "event: platform")).isTrue();
                 assertThat(reaches(viewer, "event: patch")).isTrue();
             }
-            assertThat(platform.pictures()).isLessThan(VIEWERS);
-            assertThat(console.tokens().remove(Role.VIEWER.word())).isTrue();
+            assertThat(platform.snapshotCount()).isLessThan(VIEWERS);
+            assertThat(console.tokens().remove(Role.VIEWER.label())).isTrue();
             for (BufferedReader viewer : viewers) {
                 assertThat(reaches(viewer, "never")).isFalse();
             }
@@ -74,9 +74,9 @@ class EventStreamTest {
     }
 
     @Test
-    void packedStream_isOneStreamToWhoReadsIt() throws Exception {
-        try (RunningConsole console = RunningConsole.start(folder)) {
-            HttpResponse<InputStream> answer = look(console, "br, gzip");
+    void gzipStream_decodesAsOneStream() throws Exception {
+        try (RunningConsole console = RunningConsole.start(directory)) {
+            HttpResponse<InputStream> answer = openStream(console, "br, gzip");
             assertThat(answer.headers().firstValue("Content-Encoding")).contains("gzip");
             BufferedReader viewer = lines(new GZIPInputStream(answer.body()));
             assertThat(reaches(viewer, "event: platform")).isTrue();
@@ -86,9 +86,9 @@ class EventStreamTest {
     }
 
     @Test
-    void end_waitsForWhatIsBeingDone() throws Exception {
-        var begun = new CountDownLatch(1);
-        var goOn = new CountDownLatch(1);
+    void close_waitsForRequestsInProgress() throws Exception {
+        var started = new CountDownLatch(1);
+        var proceed = new CountDownLatch(1);
         var fake = new FakePlatform(System::currentTimeMillis);
         Platform slow =
                 (Platform)
@@ -97,12 +97,12 @@ class EventStreamTest {
                                 new Class<?>[] {Platform.class},
                                 (_, method, arguments) -> {
                                     if (method.getName().equals("act")) {
-                                        begun.countDown();
-                                        goOn.await();
+                                        started.countDown();
+                                        proceed.await();
                                     }
                                     return method.invoke(fake, arguments);
                                 });
-        RunningConsole console = RunningConsole.start(folder, slow);
+        RunningConsole console = RunningConsole.start(directory, slow);
         CompletableFuture<HttpResponse<String>> answer =
                 CLIENT.sendAsync(
                         console.request(
@@ -112,12 +112,12 @@ class EventStreamTest {
                                 .header("Authorization", "Bearer " + console.token(Role.ADMIN))
                                 .build(),
                         BodyHandlers.ofString());
-        begun.await();
+        started.await();
         Thread end = Thread.ofPlatform().start(console::close);
         while (end.getState() != Thread.State.TIMED_WAITING && end.isAlive()) {
             Thread.onSpinWait();
         }
-        goOn.countDown();
+        proceed.countDown();
         assertThat(answer.get().statusCode()).isEqualTo(200);
         end.join();
     }

@@ -19,12 +19,12 @@ class HostileClientTest {
 
     private static final String HOST = "Host: localhost\r\n";
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
     private static RunningConsole console;
 
     @BeforeAll
     static void start() throws Exception {
-        console = RunningConsole.start(folder);
+        console = RunningConsole.start(directory);
     }
 
     @AfterAll
@@ -75,7 +75,7 @@ class HostileClientTest {
                 "/api/v1/../../index.html",
                 "/api/v1/configurations/balancer-1/..%2f..%2fetc%2fpasswd",
             })
-    void pathThatLeadsOut_leadsNowhere(String path) {
+    void pathTraversal_isRefused(String path) {
         String answer =
                 answer(
                         "GET %s HTTP/1.1\r\n%sAuthorization: Bearer %s\r\n\r\n"
@@ -84,7 +84,7 @@ class HostileClientTest {
     }
 
     @Test
-    void headWithoutEnd_isCutOff() {
+    void oversizedHead_isCutOff() {
         try (Wire wire = ScriptedClient.connect(console.port())) {
             wire.send("GET / HTTP/1.1\r\n" + HOST);
             String rest = "";
@@ -100,7 +100,7 @@ class HostileClientTest {
     }
 
     @Test
-    void otherName_leadsToNoAnswerForItsPage() {
+    void unknownHostName_isRefused() {
         assertThat(answer("GET /api/v1/openapi.json HTTP/1.1\r\nHost: evil.example\r\n\r\n"))
                 .startsWith("HTTP/1.1 421 ");
         assertThat(answer("GET / HTTP/1.1\r\nHost: 127.0.0.1.evil.example\r\n\r\n"))
@@ -109,7 +109,7 @@ class HostileClientTest {
     }
 
     @Test
-    void foreignPage_cannotActForWhoIsLoggedIn() throws Exception {
+    void crossSiteRequest_withSessionCookie_isRefused() throws Exception {
         String path = "/api/v1/nodes/balancer-1/standby";
         for (String field :
                 new String[] {"Sec-Fetch-Site: same-site", "Origin: http://localhost:1"}) {
@@ -131,7 +131,7 @@ class HostileClientTest {
     }
 
     @Test
-    void nameWithLineBreaks_putsNothingIntoTheHead() {
+    void nameWithLineBreaks_injectsNoHeader() {
         String answer =
                 answer(
                         "DELETE /api/v1/tokens/x%%0d%%0aSet-Cookie:a=b HTTP/1.1\r\n%sAuthorization: Bearer %s\r\n\r\n"

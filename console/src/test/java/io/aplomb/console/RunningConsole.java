@@ -33,24 +33,24 @@ public final class RunningConsole implements Closeable {
     private final Map<Role, String> texts = new EnumMap<>(Role.class);
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private RunningConsole(Path folder, Platform platform) throws IOException {
-        this.tokens = new TokenStore(folder);
+    private RunningConsole(Path directory, Platform platform) throws IOException {
+        this.tokens = new TokenStore(directory);
         for (Role role : Role.values()) {
-            texts.put(role, tokens.add(role.word(), role).orElseThrow());
+            texts.put(role, tokens.add(role.label(), role).orElseThrow());
         }
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        Settings settings = new Settings(address, Optional.empty(), folder, List.of());
+        ConsoleSettings settings = new ConsoleSettings(address, Optional.empty(), directory, List.of());
         this.console = Console.start(settings, platform);
     }
 
     /** Starts a console on a fake platform. */
-    public static RunningConsole start(Path folder) throws IOException {
-        return start(folder, new FakePlatform(System::currentTimeMillis));
+    public static RunningConsole start(Path directory) throws IOException {
+        return start(directory, new FakePlatform(System::currentTimeMillis));
     }
 
     /** Starts a console on the given platform. */
-    public static RunningConsole start(Path folder, Platform platform) throws IOException {
-        return new RunningConsole(folder, platform);
+    public static RunningConsole start(Path directory, Platform platform) throws IOException {
+        return new RunningConsole(directory, platform);
     }
 
     /** Returns the port on 127.0.0.1. */

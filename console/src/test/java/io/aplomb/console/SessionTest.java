@@ -33,12 +33,12 @@ class SessionTest {
     private static final Pattern INLINE_SCRIPT =
             Pattern.compile("<script(?![^>]*\\ssrc=)|\\son[a-z]+=|javascript:");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private RunningConsole console;
 
     @BeforeEach
     void start() throws Exception {
-        console = RunningConsole.start(folder);
+        console = RunningConsole.start(directory);
     }
 
     @AfterEach
@@ -58,7 +58,7 @@ class SessionTest {
     }
 
     @Test
-    void cookie_isWorthItsTokenAndNoMore() throws Exception {
+    void cookie_grantsOnlyTheRoleOfItsToken() throws Exception {
         var answer =
                 console.ask(
                         Optional.empty(), "POST", "/session", logIn(console.token(Role.OPERATOR)));
@@ -77,7 +77,7 @@ class SessionTest {
     }
 
     @Test
-    void cookie_isWorthNothingAfterLogOut() throws Exception {
+    void cookie_afterLogOut_isInvalid() throws Exception {
         var answer =
                 console.ask(
                         Optional.empty(), "POST", "/session", logIn(console.token(Role.VIEWER)));
@@ -88,7 +88,7 @@ class SessionTest {
     }
 
     @Test
-    void guesser_isSlowedDownAndFillsNoLog() throws Exception {
+    void invalidTokens_areRateLimitedAndDoNotFloodTheLog() throws Exception {
         int status = 0;
         for (int i = 0; i < 30; i++) {
             status =
@@ -102,7 +102,7 @@ class SessionTest {
 
     /** Otherwise a viewer could flood the log until other users' entries are rotated out. */
     @Test
-    void refusalsWithoutEnd_fillNoLog() throws Exception {
+    void repeatedRefusals_doNotFloodTheLog() throws Exception {
         for (int i = 0; i < 120; i++) {
             assertThat(console.ask(Optional.of(Role.VIEWER), "GET", "/audit", "").statusCode())
                     .isEqualTo(403);
@@ -122,7 +122,7 @@ class SessionTest {
     }
 
     @Test
-    void lastAdministrator_stays() throws Exception {
+    void lastAdministrator_cannotBeRemoved() throws Exception {
         Optional<Role> admin = Optional.of(Role.ADMIN);
         assertThat(console.ask(admin, "DELETE", "/tokens/admin", "").statusCode()).isEqualTo(409);
         assertThat(console.tokens().add("marie", Role.ADMIN)).isPresent();
@@ -131,10 +131,10 @@ class SessionTest {
     }
 
     @Test
-    void tls_makesCookiesThatGoNowhereElse() throws Exception {
-        SSLContext tls = certified();
+    void tls_setsSecureCookies() throws Exception {
+        SSLContext tls = selfSignedContext();
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var settings = new Settings(address, Optional.of(tls), folder, List.of());
+        var settings = new ConsoleSettings(address, Optional.of(tls), directory, List.of());
         try (Console secure =
                         Console.start(
                                 settings,
@@ -154,8 +154,8 @@ class SessionTest {
     }
 
     /** Returns a TLS context with a certificate for 127.0.0.1 that it also trusts. */
-    private SSLContext certified() throws Exception {
-        Path store = folder.resolve("keys.p12");
+    private SSLContext selfSignedContext() throws Exception {
+        Path store = directory.resolve("keys.p12");
         Process keytool =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "keytool")
@@ -175,8 +175,8 @@ class SessionTest {
                                 "changeit")
                         .redirectErrorStream(true)
                         .start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(keytool.waitFor()).as(said).isZero();
+        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(keytool.waitFor()).as(output).isZero();
         char[] password = "changeit".toCharArray();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(store)) {

@@ -3,12 +3,12 @@ package io.aplomb.daemon;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.cli.command.Programs;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolServer;
 import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.cluster.node.ClusterNodes;
+import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
@@ -26,47 +26,47 @@ import java.util.List;
 /** The cluster daemon of one state directory, which owns the node, the admin socket and the enrolment server. */
 public final class ClusterDaemon implements AutoCloseable {
     /** Time allowed for resources to stop or move on shutdown. After that, they are stopped locally. */
-    private static final Duration LEAVE = Duration.ofSeconds(150);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(150);
 
-    private final NodeKeeper keeper;
+    private final NodeLifecycle lifecycle;
     private final InstantSource clock;
-    private final Programs programs;
-    private final PlatformDesk platform;
+    private final ClusterPrograms programs;
+    private final NodeRpcRouter platform;
     private final EnrolServer enrolment;
     private final AdminServer server;
 
     private ClusterDaemon(
             DaemonSettings settings,
-            ClusterNodes nodes,
+            ClusterNodeFactory nodes,
             AgentCatalog agents,
             MachineServices services,
             InstantSource clock)
             throws IOException {
         StateDirectory state = settings.state();
-        this.keeper = new NodeKeeper(state, nodes);
+        this.lifecycle = new NodeLifecycle(state, nodes);
         this.clock = clock;
         EnrolTokens tokens =
                 new EnrolTokens(
                         state.path(), settings.provisioned(), settings.environment(), clock);
-        LocalMachine machine = new LocalMachine(settings, keeper);
-        OtherMachines others = new OtherMachines(settings.name(), state.path(), tokens);
-        MachineWords commands =
-                new MachineWords(
+        LocalMachine machine = new LocalMachine(settings, lifecycle);
+        RemoteMachineClient others = new RemoteMachineClient(settings.name(), state.path(), tokens);
+        MachineCommands commands =
+                new MachineCommands(
                         state,
-                        keeper,
+                        lifecycle,
                         nodes,
                         tokens,
-                        new JoinWord(machine, others, keeper),
-                        new EventsWord(settings.environment(), others, keeper));
+                        new JoinCommand(machine, others, lifecycle),
+                        new EventsCommand(settings.environment(), others, lifecycle));
         ClusterMachines machines =
-                new ClusterMachines(machine, others, state, keeper, commands, clock);
-        this.programs = Programs.of(machines, agents, clock);
-        this.platform = new PlatformDesk(settings, keeper, others, services, clock);
+                new ClusterMachines(machine, others, state, lifecycle, commands, clock);
+        this.programs = ClusterPrograms.of(machines, agents, clock);
+        this.platform = new NodeRpcRouter(settings, lifecycle, others, services, clock);
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
-        this.enrolment = enrolment(settings, tokens, new Admission(machine, machines, platform));
+        this.enrolment = enrolment(settings, tokens, new RemoteRequestHandler(machine, machines, platform));
         try {
-            this.server = AdminServer.open(state.socket(), this::carryOut);
+            this.server = AdminServer.open(state.socket(), this::execute);
         } catch (IOException refused) {
             enrolment.close();
             throw refused;
@@ -90,7 +90,7 @@ public final class ClusterDaemon implements AutoCloseable {
     /** Opens the sockets and starts the node if it is enabled. @param services serves local and remote console requests about this machine @throws IOException if another daemon is running on the directory or the directory is unusable; the message is suitable for the operator */
     public static ClusterDaemon start(
             DaemonSettings settings,
-            ClusterNodes nodes,
+            ClusterNodeFactory nodes,
             AgentCatalog agents,
             MachineServices services,
             InstantSource clock)
@@ -104,8 +104,8 @@ public final class ClusterDaemon implements AutoCloseable {
         }
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, services, clock);
         try {
-            if (daemon.keeper.isEnabled()) {
-                daemon.keeper.start();
+            if (daemon.lifecycle.isEnabled()) {
+                daemon.lifecycle.start();
             }
             return daemon;
         } catch (IOException | RuntimeException failed) {
@@ -115,42 +115,42 @@ public final class ClusterDaemon implements AutoCloseable {
     }
 
     /** Returns the lifecycle of this machine's node. */
-    public NodeKeeper keeper() {
-        return keeper;
+    public NodeLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    private int carryOut(Caller caller) throws InterruptedException {
+    private int execute(Caller caller) throws InterruptedException {
         AdminRequest request = caller.request();
-        List<String> words = request.words();
-        if (!words.isEmpty() && words.getFirst().equals(PlatformDesk.NAME)) {
-            return platform.carryOut(caller);
+        List<String> arguments = request.arguments();
+        if (!arguments.isEmpty() && arguments.getFirst().equals(NodeRpcRouter.NAME)) {
+            return platform.execute(caller);
         }
-        if (words.isEmpty() || !Programs.names().contains(words.getFirst())) {
+        if (arguments.isEmpty() || !ClusterPrograms.names().contains(arguments.getFirst())) {
             caller.err().println("Error: the daemon does not know this program");
             return 1;
         }
-        return Tool.carryOut(
-                programs.find(words.getFirst()),
+        return Tool.execute(
+                programs.find(arguments.getFirst()),
                 new ToolCall(
                         caller,
-                        words.subList(1, words.size()),
+                        arguments.subList(1, arguments.size()),
                         new LiveCluster(
-                                keeper::node,
+                                lifecycle::node,
                                 author(request),
                                 clock,
                                 warning -> caller.err().println(warning))));
     }
 
     private String author(AdminRequest request) {
-        String person = request.environment("SUDO_USER", request.environment("USER", "root"));
-        return keeper.node().map(ClusterNode::self).map(node -> person + '@' + node).orElse(person);
+        String user = request.environment("SUDO_USER", request.environment("USER", "root"));
+        return lifecycle.node().map(ClusterNode::self).map(node -> user + '@' + node).orElse(user);
     }
 
     /** Leaves the cluster gracefully and shuts down. */
     @Override
     public void close() throws IOException {
         try {
-            boolean _ = keeper.stop(LEAVE);
+            boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
         } finally {
             server.close();
             enrolment.close();

@@ -4,9 +4,9 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.cli.command.Machines;
-import io.aplomb.cluster.cli.command.Waiting;
-import io.aplomb.cluster.cli.status.Starts;
+import io.aplomb.cluster.cli.command.MachineOperations;
+import io.aplomb.cluster.cli.command.ClusterWait;
+import io.aplomb.cluster.cli.status.BootSettings;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -17,7 +17,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
-import io.aplomb.cluster.pcs.ClusterOrder;
+import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -41,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Executes the commands that set up a cluster, add and remove machines, and start and stop local and remote nodes. */
-final class ClusterMachines implements Machines {
+final class ClusterMachines implements MachineOperations {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMachines.class);
 
     /** More voters would add little and slow down every commit. */
@@ -51,106 +51,106 @@ final class ClusterMachines implements Machines {
     static final int LINK_PORT = 5405;
 
     private final LocalMachine machine;
-    private final OtherMachines others;
+    private final RemoteMachineClient others;
     private final StateDirectory state;
-    private final NodeKeeper keeper;
-    private final MachineWords words;
+    private final NodeLifecycle lifecycle;
+    private final MachineCommands commands;
     private final InstantSource clock;
     private final ReentrantLock admitting = new ReentrantLock();
 
     ClusterMachines(
             LocalMachine machine,
-            OtherMachines others,
+            RemoteMachineClient others,
             StateDirectory state,
-            NodeKeeper keeper,
-            MachineWords words,
+            NodeLifecycle lifecycle,
+            MachineCommands commands,
             InstantSource clock) {
         this.machine = machine;
         this.others = others;
         this.state = state;
-        this.keeper = keeper;
-        this.words = words;
+        this.lifecycle = lifecycle;
+        this.commands = commands;
         this.clock = clock;
     }
 
     @Override
-    public Map<String, Tool> words() {
-        return words.words();
+    public Map<String, Tool> commands() {
+        return commands.commands();
     }
 
     @Override
-    public Starts starts() {
-        boolean daemon = UnitLinks.areThere(UnitLinks.SYSTEM);
-        return new Starts(daemon, daemon && keeper.isEnabled());
+    public BootSettings bootSettings() {
+        boolean daemon = UnitLinks.isEnabled(UnitLinks.SYSTEM);
+        return new BootSettings(daemon, daemon && lifecycle.isEnabled());
     }
 
     @Override
-    public int carryOut(ClusterOrder order, ToolCall call)
+    public int execute(ClusterRequest request, ToolCall call)
             throws CommandFailure, InterruptedException {
-        switch (order) {
-            case ClusterOrder.Authenticate auth -> authenticate(auth, call);
-            case ClusterOrder.Deauthenticate deauth -> deauthenticate(deauth);
-            case ClusterOrder.Setup setup -> setup(setup, call);
-            case ClusterOrder.Nodes nodes -> nodes(nodes, call);
-            case ClusterOrder.AddNode add -> add(add, call);
-            case ClusterOrder.AddWitness add -> admit(add.host(), Member.Kind.WITNESS, true, call);
-            case ClusterOrder.RemoveNodes remove -> {
+        switch (request) {
+            case ClusterRequest.Authenticate auth -> authenticate(auth, call);
+            case ClusterRequest.Deauthenticate deauth -> deauthenticate(deauth);
+            case ClusterRequest.Setup setup -> setup(setup, call);
+            case ClusterRequest.Nodes nodes -> nodes(nodes, call);
+            case ClusterRequest.AddNode add -> add(add, call);
+            case ClusterRequest.AddWitness add -> admit(add.host(), Member.Kind.WITNESS, true, call);
+            case ClusterRequest.RemoveNodes remove -> {
                 for (String node : remove.nodes()) {
                     remove(node, remove.skipOffline(), call);
                 }
             }
-            case ClusterOrder.RemoveWitness remove -> remove(witness(remove.name()), true, call);
-            case ClusterOrder.ClearNode clear -> remove(clear.node(), true, call);
-            case ClusterOrder.AddLink add -> become(now -> Networks.added(now, add.addresses()));
-            case ClusterOrder.RemoveLinks remove ->
-                    become(now -> Networks.removed(now, remove.links()));
-            case ClusterOrder.UpdateLink update ->
-                    become(now -> Networks.updated(now, update.link(), update.addresses()));
+            case ClusterRequest.RemoveWitness remove -> remove(witness(remove.name()), true, call);
+            case ClusterRequest.ClearNode clear -> remove(clear.node(), true, call);
+            case ClusterRequest.AddLink add -> changeAddresses(now -> Networks.added(now, add.addresses()));
+            case ClusterRequest.RemoveLinks remove ->
+                    changeAddresses(now -> Networks.removed(now, remove.links()));
+            case ClusterRequest.UpdateLink update ->
+                    changeAddresses(now -> Networks.updated(now, update.link(), update.addresses()));
             default ->
                     throw CommandFailure.because(
                             "this version of the daemon does not support "
-                                    + order.getClass().getSimpleName());
+                                    + request.getClass().getSimpleName());
         }
         return 0;
     }
 
-    private interface Change {
+    private interface MembershipUpdate {
         Membership of(Membership now) throws CommandFailure;
     }
 
     /** Changes the addresses of the existing nodes. All nodes apply the change at once. */
-    private void become(Change change) throws CommandFailure, InterruptedException {
+    private void changeAddresses(MembershipUpdate change) throws CommandFailure, InterruptedException {
         Membership now = running().state().membership();
         LiveCluster.submit(running(), new Command.ChangeMembership(now, change.of(now)));
     }
 
-    private void authenticate(ClusterOrder.Authenticate auth, ToolCall call) throws CommandFailure {
-        Optional<String> given =
+    private void authenticate(ClusterRequest.Authenticate auth, ToolCall call) throws CommandFailure {
+        Optional<String> specified =
                 auth.password().isEmpty() ? Optional.empty() : Optional.of(auth.password());
         if (!auth.tokenFile().isEmpty()) {
-            given =
+            specified =
                     Optional.of(
                             io.aplomb.cluster.cli.FileCluster.readText(
                                             call.caller(), auth.tokenFile())
                                     .strip());
         }
-        for (ClusterOrder.Host host : auth.hosts()) {
+        for (ClusterRequest.Host host : auth.hosts()) {
             if (!host.name().equals(machine.name())) {
-                others.authenticate(host.name(), host.addresses(), given, call);
+                others.authenticate(host.name(), host.addresses(), specified, call);
             }
             call.print(host.name() + ": Authorized\n");
         }
     }
 
-    private void deauthenticate(ClusterOrder.Deauthenticate deauth) throws CommandFailure {
+    private void deauthenticate(ClusterRequest.Deauthenticate deauth) throws CommandFailure {
         for (String host : deauth.hosts().isEmpty() ? others.names() : deauth.hosts()) {
-            others.forget(host);
+            others.deauthenticate(host);
         }
     }
 
-    private void setup(ClusterOrder.Setup setup, ToolCall call)
+    private void setup(ClusterRequest.Setup setup, ToolCall call)
             throws CommandFailure, InterruptedException {
-        List<ClusterOrder.Host> hosts = resolved(setup.hosts());
+        List<ClusterRequest.Host> hosts = resolved(setup.hosts());
         if (hosts.stream().noneMatch(host -> host.name().equals(machine.name()))) {
             throw CommandFailure.because(
                     "this machine is named '%s', which is not one of the nodes of the new cluster"
@@ -158,8 +158,8 @@ final class ClusterMachines implements Machines {
                     "  add it under that name, or start its daemon with --name");
         }
         Membership membership = Networks.reachable(membership(setup.cluster(), hosts));
-        for (ClusterOrder.Host host : hosts) {
-            free(host, setup.force(), call);
+        for (ClusterRequest.Host host : hosts) {
+            ensureUnconfigured(host, setup.force(), call);
         }
         try {
             ClusterAuthority authority = ClusterAuthority.create(setup.cluster(), clock.instant());
@@ -173,7 +173,7 @@ final class ClusterMachines implements Machines {
         introduce(membership);
         for (Member member : membership.members()) {
             if (setup.enable()) {
-                tell(member, new EnrolRequest.Enable(true));
+                send(member, new EnrolRequest.Enable(true));
             }
         }
         if (setup.start()) {
@@ -191,29 +191,29 @@ final class ClusterMachines implements Machines {
         for (Member member : membership.members()) {
             if (known.containsKey(member.name())) {
                 try {
-                    tell(member, introduction);
-                } catch (CommandFailure silent) {
-                    LOG.warn("cannot send the known hosts to {}: {}", member.name(), silent.lines());
+                    send(member, introduction);
+                } catch (CommandFailure failures) {
+                    LOG.warn("cannot send the known hosts to {}: {}", member.name(), failures.lines());
                 }
             }
         }
     }
 
     /** Resolves the hosts to IP addresses, so that all nodes always use the same ones. */
-    private static List<ClusterOrder.Host> resolved(List<ClusterOrder.Host> hosts)
+    private static List<ClusterRequest.Host> resolved(List<ClusterRequest.Host> hosts)
             throws CommandFailure {
-        List<ClusterOrder.Host> all = new ArrayList<>();
-        for (ClusterOrder.Host host : hosts) {
-            List<String> given =
+        List<ClusterRequest.Host> all = new ArrayList<>();
+        for (ClusterRequest.Host host : hosts) {
+            List<String> specified =
                     host.addresses().isEmpty() ? List.of(host.name()) : host.addresses();
-            all.add(new ClusterOrder.Host(host.name(), Networks.resolved(given)));
+            all.add(new ClusterRequest.Host(host.name(), Networks.resolved(specified)));
         }
         return all;
     }
 
-    private static Membership membership(String cluster, List<ClusterOrder.Host> hosts) {
+    private static Membership membership(String cluster, List<ClusterRequest.Host> hosts) {
         List<Member> members = new ArrayList<>();
-        for (ClusterOrder.Host host : hosts) {
+        for (ClusterRequest.Host host : hosts) {
             members.add(
                     member(
                             host,
@@ -225,7 +225,7 @@ final class ClusterMachines implements Machines {
         return new Membership(cluster, UUID.randomUUID().toString(), 1, members);
     }
 
-    private static Member member(ClusterOrder.Host host, int number, Member.Kind kind) {
+    private static Member member(ClusterRequest.Host host, int number, Member.Kind kind) {
         return new Member(
                 host.name(),
                 number,
@@ -237,7 +237,7 @@ final class ClusterMachines implements Machines {
     }
 
     /** Ensures that a machine is not in a cluster. With {@code force}, its existing cluster configuration is destroyed. */
-    private void free(ClusterOrder.Host host, boolean force, ToolCall call) throws CommandFailure {
+    private void ensureUnconfigured(ClusterRequest.Host host, boolean force, ToolCall call) throws CommandFailure {
         boolean here = host.name().equals(machine.name());
         if (!here) {
             others.authenticate(host.name(), host.addresses(), Optional.empty(), call);
@@ -252,37 +252,37 @@ final class ClusterMachines implements Machines {
                             .formatted(host.name(), status.cluster()),
                     "  run aplomb cluster destroy there, or use --force");
         }
-        EnrolReply _ = ask(host.name(), host.addresses(), new EnrolRequest.Destroy());
+        EnrolReply _ = call(host.name(), host.addresses(), new EnrolRequest.Destroy());
     }
 
     private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
-        return ask(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
+        return call(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
                 ? status
                 : new EnrolReply.Status(host, "", "", false, false);
     }
 
     /** Sends a request to a machine, which may be this one. */
-    private EnrolReply ask(String host, List<String> addresses, EnrolRequest request)
+    private EnrolReply call(String host, List<String> addresses, EnrolRequest request)
             throws CommandFailure {
         if (!host.equals(machine.name())) {
-            return others.ask(host, addresses, request);
+            return others.send(host, addresses, request);
         }
-        EnrolReply reply = machine.answer(request, machine.name());
+        EnrolReply reply = machine.handle(request, machine.name());
         if (reply instanceof EnrolReply.Refused refused) {
             throw CommandFailure.because(refused.reason());
         }
         return reply;
     }
 
-    private void tell(Member member, EnrolRequest request) throws CommandFailure {
-        EnrolReply _ = ask(member.name(), member.addresses(), request);
+    private void send(Member member, EnrolRequest request) throws CommandFailure {
+        EnrolReply _ = call(member.name(), member.addresses(), request);
     }
 
     private void prepare(Member member, Membership membership, ClusterAuthority authority)
             throws CommandFailure, GeneralSecurityException {
         if (member.name().equals(machine.name())) {
             try {
-                machine.become(
+                machine.configure(
                         authority.identity(
                                 subject(member, membership), addresses(member), clock.instant()),
                         membership);
@@ -295,25 +295,25 @@ final class ClusterMachines implements Machines {
         try (EnrolChannel channel = others.connect(member.name(), member.addresses())) {
             prepare(channel, member, membership, authority);
         } catch (IOException failed) {
-            throw OtherMachines.failure(member.name(), failed);
+            throw RemoteMachineClient.failure(member.name(), failed);
         }
     }
 
     private void prepare(
             EnrolChannel channel, Member member, Membership membership, ClusterAuthority authority)
             throws CommandFailure, GeneralSecurityException {
-        EnrolReply key = OtherMachines.ask(channel, new EnrolRequest.NewKey(member.name()));
-        if (!(key instanceof EnrolReply.Key made)) {
+        EnrolReply key = RemoteMachineClient.send(channel, new EnrolRequest.NewKey(member.name()));
+        if (!(key instanceof EnrolReply.Key generated)) {
             throw CommandFailure.because(member.name() + " did not generate a key");
         }
         X509Certificate certificate =
                 authority.issue(
                         subject(member, membership),
-                        CertificateRequest.verified(made.request()),
+                        CertificateRequest.verified(generated.request()),
                         addresses(member),
                         clock.instant());
         EnrolReply _ =
-                OtherMachines.ask(
+                RemoteMachineClient.send(
                         channel,
                         new EnrolRequest.Prepare(
                                 certificate.getEncoded(),
@@ -333,14 +333,14 @@ final class ClusterMachines implements Machines {
             try {
                 addresses.add(InetAddress.getByName(address));
             } catch (UnknownHostException unknown) {
-                throw OtherMachines.failure(address, unknown);
+                throw RemoteMachineClient.failure(address, unknown);
             }
         }
         return addresses;
     }
 
-    private Membership known() throws CommandFailure {
-        Optional<ClusterNode> running = keeper.node();
+    private Membership knownMembership() throws CommandFailure {
+        Optional<ClusterNode> running = lifecycle.node();
         if (running.isPresent()) {
             return running.get().state().membership();
         }
@@ -358,27 +358,27 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    private void nodes(ClusterOrder.Nodes order, ToolCall call)
+    private void nodes(ClusterRequest.Nodes request, ToolCall call)
             throws CommandFailure, InterruptedException {
-        List<Member> chosen = chosen(order.scope());
-        switch (order.action()) {
-            case START -> startAll(chosen, order.waitSeconds(), call);
+        List<Member> chosen = chosen(request.scope());
+        switch (request.action()) {
+            case START -> startAll(chosen, request.waitSeconds(), call);
             case STOP, KILL -> {
-                warnOfQuorum(order, chosen);
+                checkQuorumLoss(request, chosen);
                 // Reverse order, so that the likely leader stops last: every leader change takes
                 // time.
-                each(
+                sendToEach(
                         chosen.reversed(),
                         new EnrolRequest.Stop(),
                         "Stopping Cluster...",
                         "Cluster Stopped",
                         call);
             }
-            case ENABLE -> each(chosen, new EnrolRequest.Enable(true), "", "Cluster Enabled", call);
+            case ENABLE -> sendToEach(chosen, new EnrolRequest.Enable(true), "", "Cluster Enabled", call);
             case DISABLE ->
-                    each(chosen, new EnrolRequest.Enable(false), "", "Cluster Disabled", call);
+                    sendToEach(chosen, new EnrolRequest.Enable(false), "", "Cluster Disabled", call);
             case DESTROY ->
-                    each(
+                    sendToEach(
                             chosen.reversed(),
                             new EnrolRequest.Destroy(),
                             "Destroying Cluster...",
@@ -387,8 +387,8 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    private List<Member> chosen(ClusterOrder.Scope scope) throws CommandFailure {
-        Membership membership = known();
+    private List<Member> chosen(ClusterRequest.Scope scope) throws CommandFailure {
+        Membership membership = knownMembership();
         if (scope.all()) {
             return membership.members();
         }
@@ -407,27 +407,27 @@ final class ClusterMachines implements Machines {
     }
 
     /** Requires {@code --force} if stopping the nodes would cost the others their quorum, as pcs does. */
-    private void warnOfQuorum(ClusterOrder.Nodes order, List<Member> chosen) throws CommandFailure {
-        Optional<ClusterNode> running = keeper.node();
-        if (running.isEmpty() || order.force() || order.scope().all()) {
+    private void checkQuorumLoss(ClusterRequest.Nodes request, List<Member> chosen) throws CommandFailure {
+        Optional<ClusterNode> running = lifecycle.node();
+        if (running.isEmpty() || request.force() || request.scope().all()) {
             return;
         }
         Membership membership = running.get().state().membership();
-        long left =
+        long remainingVoters =
                 membership.members().stream()
                         .filter(Member::votes)
                         .filter(member -> running.get().state().isUp(member.name()))
                         .filter(member -> !chosen.contains(member))
                         .count();
         boolean only = chosen.size() == 1 && chosen.getFirst().name().equals(machine.name());
-        if (left < membership.quorum() && !(only && left == 0)) {
+        if (remainingVoters < membership.quorum() && !(only && remainingVoters == 0)) {
             throw CommandFailure.because(
                     "Stopping the node(s) will cause a loss of the quorum, use --force to"
                             + " override");
         }
     }
 
-    private void each(
+    private void sendToEach(
             List<Member> members, EnrolRequest request, String before, String after, ToolCall call)
             throws CommandFailure {
         List<String> failures = new ArrayList<>();
@@ -436,7 +436,7 @@ final class ClusterMachines implements Machines {
                 call.print(member.name() + ": " + before + "\n");
             }
             try {
-                tell(member, request);
+                send(member, request);
                 call.print(member.name() + ": " + after + "\n");
             } catch (CommandFailure failure) {
                 failures.addAll(failure.lines());
@@ -449,14 +449,14 @@ final class ClusterMachines implements Machines {
 
     private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
-        each(members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
-        if (waitSeconds.isPresent() && keeper.node().isPresent()) {
-            Waiting.untilIdle(keeper.node().get(), waitSeconds.get());
+        sendToEach(members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
+        if (waitSeconds.isPresent() && lifecycle.node().isPresent()) {
+            ClusterWait.untilIdle(lifecycle.node().get(), waitSeconds.get());
         }
     }
 
     private ClusterNode running() throws CommandFailure {
-        return keeper.node()
+        return lifecycle.node()
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
@@ -464,31 +464,31 @@ final class ClusterMachines implements Machines {
                                         "  start it: aplomb cluster start"));
     }
 
-    private void add(ClusterOrder.AddNode add, ToolCall call)
+    private void add(ClusterRequest.AddNode add, ToolCall call)
             throws CommandFailure, InterruptedException {
         Membership membership = running().state().membership();
         Member.Kind kind =
                 membership.voters() < MAX_VOTERS ? Member.Kind.VOTER : Member.Kind.LISTENER;
         Member member = admit(add.host(), kind, add.start(), call);
         if (add.enable()) {
-            tell(member, new EnrolRequest.Enable(true));
+            send(member, new EnrolRequest.Enable(true));
         }
         if (add.start() && add.waitSeconds().isPresent()) {
-            Waiting.untilIdle(running(), add.waitSeconds().get());
+            ClusterWait.untilIdle(running(), add.waitSeconds().get());
         }
     }
 
     /** Adds a machine as a member. Its node must be running before the others count its vote. */
-    private Member admit(ClusterOrder.Host wanted, Member.Kind kind, boolean start, ToolCall call)
+    private Member admit(ClusterRequest.Host wanted, Member.Kind kind, boolean start, ToolCall call)
             throws CommandFailure, InterruptedException {
         ClusterNode node = running();
-        ClusterOrder.Host host = resolved(List.of(wanted)).getFirst();
+        ClusterRequest.Host host = resolved(List.of(wanted)).getFirst();
         Membership membership = node.state().membership();
         if (membership.find(host.name()).isPresent()) {
             throw CommandFailure.because(
                     "node '%s' is already a member of this cluster".formatted(host.name()));
         }
-        free(host, false, call);
+        ensureUnconfigured(host, false, call);
         Member member;
         try (EnrolChannel channel = others.connect(host.name(), host.addresses())) {
             member =
@@ -504,7 +504,7 @@ final class ClusterMachines implements Machines {
                                             LINK_PORT,
                                             LINK_PORT + 1));
         } catch (IOException failed) {
-            throw OtherMachines.failure(host.name(), failed);
+            throw RemoteMachineClient.failure(host.name(), failed);
         }
         call.print(
                 "%s: added to the cluster%s%n"
@@ -524,16 +524,16 @@ final class ClusterMachines implements Machines {
         try {
             ClusterNode node = running();
             Membership now = node.state().membership();
-            Member member = wanted.apply(now).begunWith(now.generation());
-            Membership grown = Networks.reachable(grown(now, member));
-            prepare(channel, member, grown, authority());
-            EnrolReply _ = OtherMachines.ask(channel, new EnrolRequest.Start());
-            if (LiveCluster.await(node.changeMembership(now, grown))
+            Member member = wanted.apply(now).withDataGeneration(now.generation());
+            Membership extended = Networks.reachable(withMember(now, member));
+            prepare(channel, member, extended, authority());
+            EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Start());
+            if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
-                EnrolReply _ = OtherMachines.ask(channel, new EnrolRequest.Destroy());
-                throw CommandFailure.because(refused.why());
+                EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
+                throw CommandFailure.because(refused.reason());
             }
-            introduce(grown);
+            introduce(extended);
             return member;
         } catch (GeneralSecurityException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
@@ -604,7 +604,7 @@ final class ClusterMachines implements Machines {
         return membership.members().stream().mapToInt(Member::number).max().orElse(0) + 1;
     }
 
-    private static Membership grown(Membership membership, Member member) {
+    private static Membership withMember(Membership membership, Member member) {
         List<Member> members = new ArrayList<>(membership.members());
         members.add(member);
         return new Membership(
@@ -615,7 +615,7 @@ final class ClusterMachines implements Machines {
         if (!name.isEmpty()) {
             return name;
         }
-        return known().members().stream()
+        return knownMembership().members().stream()
                 .filter(member -> member.kind() == Member.Kind.WITNESS)
                 .map(Member::name)
                 .findFirst()
@@ -640,26 +640,26 @@ final class ClusterMachines implements Machines {
             throw CommandFailure.because(
                     "a node cannot remove itself: run this on another node");
         }
-        Map<String, CommandFailure> silent = new LinkedHashMap<>();
+        Map<String, CommandFailure> failures = new LinkedHashMap<>();
         try {
-            tell(member, new EnrolRequest.Stop());
+            send(member, new EnrolRequest.Stop());
         } catch (CommandFailure unreachable) {
             if (!evenOffline) {
                 throw unreachable;
             }
-            silent.put(name, unreachable);
+            failures.put(name, unreachable);
         }
         List<Member> rest = new ArrayList<>(membership.members());
         rest.remove(member);
-        Membership shrunk =
+        Membership reduced =
                 new Membership(
                         membership.cluster(), membership.id(), membership.generation(), rest);
-        if (LiveCluster.await(node.changeMembership(membership, shrunk))
+        if (LiveCluster.await(node.changeMembership(membership, reduced))
                 instanceof Reply.Refused refused) {
-            throw CommandFailure.because(refused.why());
+            throw CommandFailure.because(refused.reason());
         }
-        if (silent.isEmpty()) {
-            tell(member, new EnrolRequest.Destroy());
+        if (failures.isEmpty()) {
+            send(member, new EnrolRequest.Destroy());
         } else {
             call.warn(
                     List.of(

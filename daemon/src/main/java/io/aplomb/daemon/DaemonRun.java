@@ -1,8 +1,8 @@
 package io.aplomb.daemon;
 
-import io.aplomb.cluster.node.ClusterNodes;
+import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.pcs.AgentCatalog;
-import io.aplomb.host.control.Desk;
+import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.StateDirectory;
@@ -28,7 +28,7 @@ public final class DaemonRun {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final Map<String, String> environment;
-    private final ClusterNodes nodes;
+    private final ClusterNodeFactory nodes;
     private final AgentCatalog agents;
     private final MachineServices services;
     private final Supplier<ProcessSignals> signals;
@@ -39,7 +39,7 @@ public final class DaemonRun {
     public DaemonRun(
             String version,
             Map<String, String> environment,
-            ClusterNodes nodes,
+            ClusterNodeFactory nodes,
             AgentCatalog agents,
             MachineServices services,
             Supplier<ProcessSignals> signals,
@@ -64,10 +64,10 @@ public final class DaemonRun {
                                 agents,
                                 services,
                                 InstantSource.system());
-                var _ = Desk.open(environment, "cluster", new DaemonAttendant())) {
+                var _ = ControlSocket.open(environment, "cluster", new ClusterDaemonService())) {
             LOG.info("the daemon is listening on {}", state.socket());
             systemd.ready(
-                    daemon.keeper()
+                    daemon.lifecycle()
                             .node()
                             .map(node -> "node " + node.self())
                             .orElse("no node is running"));

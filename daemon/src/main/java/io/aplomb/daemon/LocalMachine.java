@@ -35,10 +35,10 @@ import org.slf4j.LoggerFactory;
 /** Executes requests from a local operator or a trusted machine to configure, start, stop or destroy this machine's node. Thread-safe; requests run one at a time. */
 final class LocalMachine implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
-    private static final Duration LEAVE = Duration.ofSeconds(90);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(90);
 
     /** Entries of the state directory that belong to the machine and survive the removal of the cluster. */
-    private static final Set<String> OF_MACHINE =
+    private static final Set<String> PRESERVED_ENTRIES =
             Set.of(
                     "admin.sock",
                     "pki",
@@ -54,15 +54,15 @@ final class LocalMachine implements EnrolHandler {
     private final String version;
     private final StateDirectory state;
     private final Map<String, String> environment;
-    private final NodeKeeper keeper;
+    private final NodeLifecycle lifecycle;
     private @Nullable KeyPair pendingKey;
 
-    LocalMachine(DaemonSettings settings, NodeKeeper keeper) {
+    LocalMachine(DaemonSettings settings, NodeLifecycle lifecycle) {
         this.name = settings.name();
         this.version = settings.version();
         this.state = settings.state();
         this.environment = settings.environment();
-        this.keeper = keeper;
+        this.lifecycle = lifecycle;
     }
 
     String name() {
@@ -70,7 +70,7 @@ final class LocalMachine implements EnrolHandler {
     }
 
     @Override
-    public synchronized EnrolReply answer(EnrolRequest request, String host) {
+    public synchronized EnrolReply handle(EnrolRequest request, String host) {
         try {
             LOG.info("request from {}: {}", host, request.getClass().getSimpleName());
             return switch (request) {
@@ -78,15 +78,15 @@ final class LocalMachine implements EnrolHandler {
                 case EnrolRequest.NewKey key -> newKey(key.node());
                 case EnrolRequest.Prepare prepare -> prepare(prepare);
                 case EnrolRequest.Start _ -> {
-                    keeper.start();
+                    lifecycle.start();
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Stop _ -> {
-                    boolean _ = keeper.stop(LEAVE);
+                    boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Enable enable -> {
-                    keeper.enable(enable.on());
+                    lifecycle.enable(enable.on());
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Destroy _ -> {
@@ -99,7 +99,7 @@ final class LocalMachine implements EnrolHandler {
                     new KnownHosts(state.path()).addNew(others);
                     yield new EnrolReply.Done();
                 }
-                case EnrolRequest.Forward forward when forward.equals(EventsWord.REQUEST) ->
+                case EnrolRequest.Forward forward when forward.equals(EventsCommand.REQUEST) ->
                         new EnrolReply.Output(0, EventHistory.lines(environment), "");
                 case EnrolRequest.Forward _, EnrolRequest.Join _ ->
                         new EnrolReply.Refused("this request is not supported by " + name);
@@ -114,8 +114,8 @@ final class LocalMachine implements EnrolHandler {
                 name,
                 version,
                 new NodeFiles(state.path()).membership().map(Membership::cluster).orElse(""),
-                keeper.node().isPresent(),
-                keeper.isEnabled());
+                lifecycle.node().isPresent(),
+                lifecycle.isEnabled());
     }
 
     private EnrolReply newKey(String node) throws GeneralSecurityException {
@@ -130,11 +130,11 @@ final class LocalMachine implements EnrolHandler {
         if (pair == null) {
             return new EnrolReply.Refused(name + " has not generated a key for the certificate");
         }
-        if (keeper.node().isPresent()) {
+        if (lifecycle.node().isPresent()) {
             return new EnrolReply.Refused(
                     name + " is already running a node; first run: aplomb cluster destroy " + name);
         }
-        become(
+        configure(
                 ClusterIdentity.of(
                         pair.getPrivate(),
                         certificate(prepare.certificate()),
@@ -154,25 +154,25 @@ final class LocalMachine implements EnrolHandler {
     }
 
     /** Configures this machine as a node, after deleting the state of any previous cluster. */
-    synchronized void become(ClusterIdentity identity, Membership membership) throws IOException {
-        forget();
+    synchronized void configure(ClusterIdentity identity, Membership membership) throws IOException {
+        deleteClusterState();
         identity.save(state.path());
         new NodeFiles(state.path()).write(membership);
     }
 
     synchronized void destroy() throws IOException {
-        boolean _ = keeper.stop(LEAVE);
-        keeper.enable(false);
-        forget();
+        boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+        lifecycle.enable(false);
+        deleteClusterState();
     }
 
-    private void forget() throws IOException {
-        ClusterIdentity.forget(state.path());
-        new NodeFiles(state.path()).forget();
+    private void deleteClusterState() throws IOException {
+        ClusterIdentity.delete(state.path());
+        new NodeFiles(state.path()).deleteMembership();
         try (var entries = Files.newDirectoryStream(state.path())) {
             for (Path entry : entries) {
                 String file = entry.getFileName() == null ? "" : entry.getFileName().toString();
-                if (!OF_MACHINE.contains(file)) {
+                if (!PRESERVED_ENTRIES.contains(file)) {
                     remove(entry);
                 }
             }
@@ -185,7 +185,7 @@ final class LocalMachine implements EnrolHandler {
                         tree,
                         new SimpleFileVisitor<>() {
                             @Override
-                            public FileVisitResult visitFile(Path file, BasicFileAttributes facts)
+                            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
                                     throws IOException {
                                 Files.delete(file);
                                 return FileVisitResult.CONTINUE;

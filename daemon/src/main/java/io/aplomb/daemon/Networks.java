@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** Adds, removes and updates the networks between the nodes. The first network cannot be changed, because the store uses it and its addresses are part of each voter's identity. */
 final class Networks {
-    private static final int MOST = 8;
+    private static final int MAX_NETWORKS = 8;
 
     /** The first byte of 127.0.0.0/8. */
     private static final byte LOOPBACK = 127;
@@ -27,7 +27,7 @@ final class Networks {
     /** Returns the membership with an additional network, in which every node must have an address. */
     static Membership added(Membership membership, Map<String, String> addresses)
             throws CommandFailure {
-        known(membership, addresses);
+        requireMembers(membership, addresses);
         Set<String> without = new TreeSet<>();
         for (Member member : membership.members()) {
             if (!addresses.containsKey(member.name())) {
@@ -39,16 +39,16 @@ final class Networks {
                     "no address is given for %s: every node must be on the new network"
                             .formatted(String.join(", ", without)));
         }
-        if (count(membership) >= MOST) {
-            throw CommandFailure.because("the maximum of %d networks has been reached".formatted(MOST));
+        if (count(membership) >= MAX_NETWORKS) {
+            throw CommandFailure.because("the maximum of %d networks has been reached".formatted(MAX_NETWORKS));
         }
         List<Member> members = new ArrayList<>();
         for (Member member : membership.members()) {
             List<String> all = new ArrayList<>(member.addresses());
-            all.add(checked(addresses.getOrDefault(member.name(), "")));
+            all.add(resolve(addresses.getOrDefault(member.name(), "")));
             members.add(with(member, all));
         }
-        return unambiguous(membership, members);
+        return withUniqueAddresses(membership, members);
     }
 
     /** Returns the membership without the given networks. Later networks are renumbered. */
@@ -56,7 +56,7 @@ final class Networks {
         List<Integer> highestFirst = new ArrayList<>(links);
         highestFirst.sort(Collections.reverseOrder());
         for (int link : links) {
-            exists(membership, link);
+            requireChangeableLink(membership, link);
         }
         List<Member> members = new ArrayList<>();
         for (Member member : membership.members()) {
@@ -64,24 +64,24 @@ final class Networks {
             highestFirst.forEach(link -> rest.remove(link.intValue()));
             members.add(with(member, rest));
         }
-        return unambiguous(membership, members);
+        return withUniqueAddresses(membership, members);
     }
 
     /** Returns the membership with new addresses for some nodes in one network. */
     static Membership updated(Membership membership, int link, Map<String, String> addresses)
             throws CommandFailure {
-        known(membership, addresses);
-        exists(membership, link);
+        requireMembers(membership, addresses);
+        requireChangeableLink(membership, link);
         List<Member> members = new ArrayList<>();
         for (Member member : membership.members()) {
             List<String> all = new ArrayList<>(member.addresses());
             String other = addresses.get(member.name());
             if (other != null) {
-                all.set(link, checked(other));
+                all.set(link, resolve(other));
             }
             members.add(with(member, all));
         }
-        return unambiguous(membership, members);
+        return withUniqueAddresses(membership, members);
     }
 
     private static int count(Membership membership) {
@@ -91,7 +91,7 @@ final class Networks {
                 .orElse(0);
     }
 
-    private static void known(Membership membership, Map<String, String> addresses)
+    private static void requireMembers(Membership membership, Map<String, String> addresses)
             throws CommandFailure {
         for (String name : addresses.keySet()) {
             if (membership.find(name).isEmpty()) {
@@ -101,7 +101,7 @@ final class Networks {
         }
     }
 
-    private static void exists(Membership membership, int link) throws CommandFailure {
+    private static void requireChangeableLink(Membership membership, int link) throws CommandFailure {
         if (link == 0) {
             throw CommandFailure.because(
                     "network 0 carries the replicated store and cannot be changed",
@@ -116,24 +116,24 @@ final class Networks {
     }
 
     /** Resolves host names to IP addresses. */
-    static List<String> resolved(List<String> given) throws CommandFailure {
+    static List<String> resolved(List<String> hosts) throws CommandFailure {
         List<String> addresses = new ArrayList<>();
-        for (String one : given) {
-            addresses.add(checked(one));
+        for (String one : hosts) {
+            addresses.add(resolve(one));
         }
         return addresses;
     }
 
     /** Returns the membership after checking that its nodes can reach each other. A machine's own name often resolves to a loopback address ({@code 127.0.1.1 name} in {@code /etc/hosts}). */
     static Membership reachable(Membership membership) throws CommandFailure {
-        Optional<String> refusal = membership.refusal();
+        Optional<String> refusal = membership.validationError();
         if (refusal.isPresent()) {
             throw CommandFailure.because(refusal.get());
         }
-        List<Member> own =
-                membership.members().stream().filter(Networks::isOfEveryMachine).toList();
-        if (!own.isEmpty() && own.size() < membership.members().size()) {
-            Member first = own.getFirst();
+        List<Member> onLoopback =
+                membership.members().stream().filter(Networks::hasLoopbackAddress).toList();
+        if (!onLoopback.isEmpty() && onLoopback.size() < membership.members().size()) {
+            Member first = onLoopback.getFirst();
             throw CommandFailure.because(
                     "%s resolves to %s here, which other machines cannot reach"
                             .formatted(first.name(), first.addresses().getFirst()),
@@ -143,7 +143,7 @@ final class Networks {
         return membership;
     }
 
-    private static boolean isOfEveryMachine(Member member) {
+    private static boolean hasLoopbackAddress(Member member) {
         return member.addresses().stream()
                 .map(IpAddress::parse)
                 .anyMatch(
@@ -154,11 +154,11 @@ final class Networks {
                                                         && address.toBytes()[0] == LOOPBACK)));
     }
 
-    private static String checked(String address) throws CommandFailure {
+    private static String resolve(String address) throws CommandFailure {
         try {
             return InetAddress.getByName(address).getHostAddress();
         } catch (UnknownHostException unknown) {
-            throw OtherMachines.failure(address, unknown);
+            throw RemoteMachineClient.failure(address, unknown);
         }
     }
 
@@ -173,7 +173,7 @@ final class Networks {
                 member.storePort());
     }
 
-    private static Membership unambiguous(Membership of, List<Member> members)
+    private static Membership withUniqueAddresses(Membership of, List<Member> members)
             throws CommandFailure {
         Set<String> seen = new HashSet<>();
         for (Member member : members) {

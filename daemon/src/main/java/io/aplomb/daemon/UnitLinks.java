@@ -16,15 +16,15 @@ final class UnitLinks {
     private UnitLinks() {}
 
     /** Returns whether the daemon's unit is enabled. @param units {@link #SYSTEM}, except in tests */
-    static boolean areThere(Path units) {
+    static boolean isEnabled(Path units) {
         try (DirectoryStream<Path> wants = Files.newDirectoryStream(units, "*.wants")) {
-            for (Path folder : wants) {
-                if (Files.exists(folder.resolve(UNIT), LinkOption.NOFOLLOW_LINKS)) {
+            for (Path directory : wants) {
+                if (Files.exists(directory.resolve(UNIT), LinkOption.NOFOLLOW_LINKS)) {
                     return true;
                 }
             }
             return false;
-        } catch (IOException none) {
+        } catch (IOException missing) {
             // a machine without systemd
             return false;
         }

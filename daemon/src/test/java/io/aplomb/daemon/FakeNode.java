@@ -10,8 +10,8 @@ import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.controller.StateMachine;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.node.AgentCall;
-import io.aplomb.cluster.node.AgentRun;
+import io.aplomb.cluster.node.AgentDebugRequest;
+import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeEvent;
 import io.aplomb.cluster.node.NodeView;
@@ -28,12 +28,12 @@ import java.util.function.Consumer;
 public final class FakeNode implements ClusterNode {
     private final List<Consumer<NodeEvent>> listeners = new CopyOnWriteArrayList<>();
     private final List<Command> submitted = new ArrayList<>();
-    private final List<AgentCall> debugged = new ArrayList<>();
+    private final List<AgentDebugRequest> debugged = new ArrayList<>();
     private ClusterState state;
     private Optional<String> lackOfQuorum = Optional.empty();
     private boolean idle = true;
     private int waits;
-    private AgentRun agentRun = new AgentRun(0, false, "", "", "");
+    private AgentDebugResult agentRun = new AgentDebugResult(0, false, "", "", "");
 
     /** Creates one node of a two-node cluster in which both are up. */
     public FakeNode() {
@@ -46,7 +46,7 @@ public final class FakeNode implements ClusterNode {
                                 List.of(
                                         member("node1", 1, "10.0.0.1"),
                                         member("node2", 2, "10.0.0.2"))));
-        apply(new Command.TakeOffice("node1", 1));
+        apply(new Command.BecomeLeader("node1", 1));
         apply(new Command.NodeUp("node1", "a", Map.of(), 0));
         apply(new Command.NodeUp("node2", "b", Map.of(), 0));
         configure(
@@ -91,8 +91,8 @@ public final class FakeNode implements ClusterNode {
     }
 
     /** Simulates the loss of quorum. */
-    public void losesQuorum(String why) {
-        lackOfQuorum = Optional.of(why);
+    public void losesQuorum(String reason) {
+        lackOfQuorum = Optional.of(reason);
     }
 
     /** Makes the cluster never become idle. */
@@ -106,7 +106,7 @@ public final class FakeNode implements ClusterNode {
     }
 
     /** Sets the result of subsequent agent runs. */
-    public void answers(AgentRun run) {
+    public void setAgentResult(AgentDebugResult run) {
         agentRun = run;
     }
 
@@ -116,7 +116,7 @@ public final class FakeNode implements ClusterNode {
     }
 
     /** Returns the debug requests received. */
-    public List<AgentCall> debugged() {
+    public List<AgentDebugRequest> debugged() {
         return debugged;
     }
 
@@ -131,10 +131,10 @@ public final class FakeNode implements ClusterNode {
     }
 
     @Override
-    public CompletableFuture<ClusterState> settled() {
+    public CompletableFuture<ClusterState> currentState() {
         return lackOfQuorum
                 .<CompletableFuture<ClusterState>>map(
-                        why -> CompletableFuture.failedFuture(new UnavailableException(why)))
+                        reason -> CompletableFuture.failedFuture(new UnavailableException(reason)))
                 .orElseGet(() -> CompletableFuture.completedFuture(state));
     }
 
@@ -190,19 +190,19 @@ public final class FakeNode implements ClusterNode {
     }
 
     @Override
-    public CompletableFuture<Boolean> idle(Duration limit) {
+    public CompletableFuture<Boolean> awaitIdle(Duration timeout) {
         waits++;
         return CompletableFuture.completedFuture(idle);
     }
 
     @Override
-    public CompletableFuture<AgentRun> debug(AgentCall call) {
+    public CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call) {
         debugged.add(call);
         return CompletableFuture.completedFuture(agentRun);
     }
 
     @Override
-    public CompletableFuture<FencingRecord> fence(String target, String action, Duration limit) {
+    public CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout) {
         FencingRecord record = new FencingRecord(target, action, "device", "node1", true, 0, "");
         apply(new Command.RecordFencing(record, state().sessionNumber(target)));
         return CompletableFuture.completedFuture(record);
@@ -215,12 +215,12 @@ public final class FakeNode implements ClusterNode {
     }
 
     /** Delivers an event to all subscribers. */
-    public void happens(NodeEvent event) {
+    public void emit(NodeEvent event) {
         listeners.forEach(listener -> listener.accept(event));
     }
 
     @Override
-    public boolean stop(Duration limit) {
+    public boolean stop(Duration timeout) {
         return true;
     }
 }

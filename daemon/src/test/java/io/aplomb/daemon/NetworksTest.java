@@ -39,35 +39,35 @@ class NetworksTest {
         assertThat(Networks.added(ONE, Map.of("n2", "10.1.0.2", "n1", "10.1.0.1")))
                 .isEqualTo(
                         of(member(1, "10.0.0.1", "10.1.0.1"), member(2, "10.0.0.2", "10.1.0.2")));
-        refused(() -> Networks.added(ONE, Map.of("n1", "10.1.0.1")), "given for n2");
-        refused(() -> Networks.added(ONE, Map.of("n3", "10.1.0.1")), "'n3' does not belong");
-        refused(
+        assertRefused(() -> Networks.added(ONE, Map.of("n1", "10.1.0.1")), "given for n2");
+        assertRefused(() -> Networks.added(ONE, Map.of("n3", "10.1.0.1")), "'n3' does not belong");
+        assertRefused(
                 () -> Networks.added(ONE, Map.of("n1", "10.1.0.1", "n2", "10.0.0.1")),
                 "10.0.0.1 is used twice");
     }
 
     @Test
-    void networks_areRemoved_butForTheFirst() throws CommandFailure {
+    void networks_areRemoved_exceptTheFirst() throws CommandFailure {
         assertThat(Networks.removed(THREE, List.of(1, 2))).isEqualTo(ONE);
         assertThat(Networks.removed(THREE, List.of(1)))
                 .isEqualTo(
                         of(member(1, "10.0.0.1", "10.2.0.1"), member(2, "10.0.0.2", "10.2.0.2")));
-        refused(() -> Networks.removed(THREE, List.of(0)), "network 0");
-        refused(() -> Networks.removed(THREE, List.of(3)), "the networks are 0 to 2");
+        assertRefused(() -> Networks.removed(THREE, List.of(0)), "network 0");
+        assertRefused(() -> Networks.removed(THREE, List.of(3)), "the networks are 0 to 2");
     }
 
     @Test
-    void address_isChanged_butForTheFirstNetwork() throws CommandFailure {
+    void address_isChanged_exceptInTheFirstNetwork() throws CommandFailure {
         assertThat(Networks.updated(THREE, 1, Map.of("n1", "10.1.0.9")).members().getFirst())
                 .isEqualTo(member(1, "10.0.0.1", "10.1.0.9", "10.2.0.1"));
-        refused(() -> Networks.updated(THREE, 0, Map.of("n1", "10.1.0.9")), "network 0");
+        assertRefused(() -> Networks.updated(THREE, 0, Map.of("n1", "10.1.0.9")), "network 0");
     }
 
     @Test
-    void names_becomeAddresses_andOneThatMeansEachMachineItselfIsRefused() throws CommandFailure {
+    void names_areResolved_andALoopbackAddressIsRefused() throws CommandFailure {
         assertThat(Networks.resolved(List.of("localhost", "10.0.0.1")))
                 .containsExactly("127.0.0.1", "10.0.0.1");
-        refused(
+        assertRefused(
                 () -> Networks.reachable(of(member(1, "127.0.1.1"), member(2, "10.0.0.2"))),
                 "n1 resolves to 127.0.1.1");
         Membership here = of(member(1, "127.0.0.1"), member(2, "127.0.0.2"));
@@ -78,7 +78,7 @@ class NetworksTest {
         Membership make() throws CommandFailure;
     }
 
-    private static void refused(Change change, String why) {
+    private static void assertRefused(Change change, String why) {
         assertThatThrownBy(change::make)
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(why);

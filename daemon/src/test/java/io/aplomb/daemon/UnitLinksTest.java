@@ -13,12 +13,12 @@ class UnitLinksTest {
 
     @Test
     void unit_startsWithTheMachine_whenATargetWantsIt() throws IOException {
-        assertThat(UnitLinks.areThere(units.resolve("none"))).isFalse();
+        assertThat(UnitLinks.isEnabled(units.resolve("none"))).isFalse();
         Path wants = Files.createDirectory(units.resolve("multi-user.target.wants"));
         Path unit = Files.createFile(units.resolve("aplomb-cluster.service"));
-        assertThat(UnitLinks.areThere(units)).isFalse();
+        assertThat(UnitLinks.isEnabled(units)).isFalse();
 
         Files.createSymbolicLink(wants.resolve("aplomb-cluster.service"), unit);
-        assertThat(UnitLinks.areThere(units)).isTrue();
+        assertThat(UnitLinks.isEnabled(units)).isTrue();
     }
 }

@@ -4,10 +4,10 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.check.Examination;
-import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
-import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.gather.FactGatherer;
@@ -24,42 +24,42 @@ public final class Doctor {
     private static final Gson GSON = new Gson();
 
     private final FactGatherer gatherer;
-    private final DoctorWords words;
+    private final DoctorMessages messages;
     private final boolean french;
 
     /** @param gatherer collects the facts of this machine */
     public Doctor(FactGatherer gatherer, boolean french) {
         this.gatherer = gatherer;
-        this.words = new DoctorWords(french);
+        this.messages = new DoctorMessages(french);
         this.french = french;
     }
 
     /** A machine's summary and its findings about itself. */
-    record Report(Card card, List<Finding> findings) {}
+    record Report(NodeSummary card, List<Finding> findings) {}
 
     /** The result of asking another machine for its report. */
-    public sealed interface Answer {
+    public sealed interface MachineResponse {
         /** Returns the name of the machine. */
         String machine();
 
         /** The machine returned its report. @param report a line from {@link Doctor#report} @param receivedMs the local time of arrival */
         record Examined(String machine, String report, long askedMs, long receivedMs)
-                implements Answer {}
+                implements MachineResponse {}
 
         /** The machine did not respond. */
-        record Silent(String machine, String reason) implements Answer {}
+        record Unreachable(String machine, String reason) implements MachineResponse {}
 
         /** The machine has not finished yet. */
-        record Busy(String machine) implements Answer {}
+        record Busy(String machine) implements MachineResponse {}
     }
 
     /** Returns this machine's report as one line of JSON. */
-    public String report(Optional<Element> base) {
-        return GSON.toJson(examined(base));
+    public String report(Optional<Element> cib) {
+        return GSON.toJson(examine(cib));
     }
 
-    private Report examined(Optional<Element> base) {
-        MachineFacts facts = gatherer.gather(base);
+    private Report examine(Optional<Element> cib) {
+        MachineFacts facts = gatherer.gather(cib);
         List<Finding> findings =
                 findings(
                         facts.card().machine(),
@@ -67,37 +67,37 @@ public final class Doctor {
         return new Report(facts.card(), findings);
     }
 
-    /** Returns the findings for this machine, followed by those for the others. @param base the CIB of the local cluster; empty if there is none */
-    List<Finding> platform(Optional<Element> base, List<Answer> others) {
-        Report here = examined(base);
-        List<Finding> all = new ArrayList<>(orHealthy(here.card().machine(), here.findings()));
-        for (Answer answer : others) {
-            all.addAll(findings(Optional.of(here.card()), answer));
+    /** Returns the findings for this machine, followed by those for the others. @param cib the CIB of the local cluster; empty if there is none */
+    List<Finding> platform(Optional<Element> cib, List<MachineResponse> others) {
+        Report local = examine(cib);
+        List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
+        for (MachineResponse response : others) {
+            all.addAll(findings(Optional.of(local.card()), response));
         }
         return all;
     }
 
     /** Returns the findings for the given responses, comparing every machine with the first that returned a report. */
-    List<Finding> platform(List<Answer> answers) {
-        Optional<Card> first =
-                answers.stream()
-                        .flatMap(answer -> report(answer).stream())
+    List<Finding> platform(List<MachineResponse> responses) {
+        Optional<NodeSummary> first =
+                responses.stream()
+                        .flatMap(response -> report(response).stream())
                         .map(Report::card)
                         .findFirst();
-        return answers.stream().flatMap(answer -> findings(first, answer).stream()).toList();
+        return responses.stream().flatMap(response -> findings(first, response).stream()).toList();
     }
 
     private List<Finding> orHealthy(String machine, List<Finding> findings) {
         return findings.isEmpty()
-                ? findings(machine, List.of(Found.of(Problem.HEALTHY)))
+                ? findings(machine, List.of(DetectedProblem.of(Problem.HEALTHY)))
                 : findings;
     }
 
-    private List<Finding> findings(Optional<Card> first, Answer answer) {
-        String machine = answer.machine();
-        Optional<Report> there = report(answer);
-        if (!(answer instanceof Answer.Examined examined) || there.isEmpty()) {
-            return findings(machine, List.of(without(answer)));
+    private List<Finding> findings(Optional<NodeSummary> first, MachineResponse response) {
+        String machine = response.machine();
+        Optional<Report> remote = report(response);
+        if (!(response instanceof MachineResponse.Examined examined) || remote.isEmpty()) {
+            return findings(machine, List.of(missingReport(response)));
         }
         List<Finding> all = new ArrayList<>();
         first.filter(card -> !card.machine().equals(machine))
@@ -105,19 +105,19 @@ public final class Doctor {
                         card ->
                                 PlatformChecks.compare(
                                         card,
-                                        there.get().card(),
+                                        remote.get().card(),
                                         examined.askedMs(),
                                         examined.receivedMs()))
                 .ifPresent(compared -> all.addAll(findings(machine, compared)));
-        all.addAll(there.get().findings());
+        all.addAll(remote.get().findings());
         return orHealthy(
                 machine, all.stream().sorted(Comparator.comparingInt(Doctor::rank)).toList());
     }
 
     /** Parses the report in a response; empty if there is none, or it comes from an incompatible version. */
-    private static Optional<Report> report(Answer answer) {
+    private static Optional<Report> report(MachineResponse response) {
         try {
-            return answer instanceof Answer.Examined examined
+            return response instanceof MachineResponse.Examined examined
                     ? Optional.ofNullable(GSON.fromJson(examined.report(), Report.class))
                     : Optional.empty();
         } catch (JsonParseException otherVersion) {
@@ -125,13 +125,13 @@ public final class Doctor {
         }
     }
 
-    private static Found without(Answer answer) {
-        return switch (answer) {
-            case Answer.Busy _ -> Found.of(Problem.MACHINE_BUSY);
-            case Answer.Silent(var _, String reason) ->
-                    Found.of(Problem.MACHINE_SILENT, "reason", reason);
-            case Answer.Examined(var _, String unreadable, long _, long _) ->
-                    Found.of(Problem.MACHINE_SILENT, "reason", unreadable);
+    private static DetectedProblem missingReport(MachineResponse response) {
+        return switch (response) {
+            case MachineResponse.Busy _ -> DetectedProblem.of(Problem.MACHINE_BUSY);
+            case MachineResponse.Unreachable(var _, String reason) ->
+                    DetectedProblem.of(Problem.MACHINE_SILENT, "reason", reason);
+            case MachineResponse.Examined(var _, String unreadable, long _, long _) ->
+                    DetectedProblem.of(Problem.MACHINE_SILENT, "reason", unreadable);
         };
     }
 
@@ -142,7 +142,7 @@ public final class Doctor {
 
     /** Returns the findings for configuration files alone. */
     List<Finding> files(Configurations configurations) {
-        String name = words.raw("files");
+        String name = messages.raw("files");
         return orHealthy(
                 name,
                 findings(
@@ -154,7 +154,7 @@ public final class Doctor {
     }
 
     /** Localizes the detected problems. */
-    private List<Finding> findings(String machine, List<Found> found) {
-        return found.stream().map(each -> words.finding(machine, each)).toList();
+    private List<Finding> findings(String machine, List<DetectedProblem> found) {
+        return found.stream().map(each -> messages.finding(machine, each)).toList();
     }
 }

@@ -2,8 +2,8 @@ package io.aplomb.doctor;
 
 import io.aplomb.doctor.check.Problem.Severity;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
-import io.aplomb.host.text.Options;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.text.MessageLanguage;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -27,18 +27,18 @@ public final class DoctorCommand {
     private static final int FAILED = 1;
 
     private final Map<String, String> environment;
-    private final HouseDoctor doctor;
-    private final Machines others;
-    private final Remedy remedy;
+    private final LocalDiagnostics doctor;
+    private final RemoteMachines others;
+    private final HostFixer remedy;
     private final PrintStream out;
     private final PrintStream err;
 
     /** @param remedy implements {@code --fix} */
     public DoctorCommand(
             Map<String, String> environment,
-            HouseDoctor doctor,
-            Machines others,
-            Remedy remedy,
+            LocalDiagnostics doctor,
+            RemoteMachines others,
+            HostFixer remedy,
             PrintStream out,
             PrintStream err) {
         this.environment = environment;
@@ -57,15 +57,15 @@ public final class DoctorCommand {
                         "Reports problems that could take the service down, and how to fix"
  + " them, for this machine and its cluster or for the given"
  + " configuration files. The exit code is 1 if there is an error.");
-        command.addOption(Options.flag(JSON, "Print JSON."));
+        command.addOption(CliOptions.flag(JSON, "Print JSON."));
         command.addOption(
-                Options.flag(
+                CliOptions.flag(
                         FIX,
                         "First shows which settings of this machine 'aplomb system apply'"
  + " would correct, asks for confirmation, and applies them. 'aplomb"
  + " system undo' reverts them."));
-        command.addOption(Options.flag(YES, "With --fix: do not ask for confirmation."));
-        command.addOption(SpokenLanguage.option());
+        command.addOption(CliOptions.flag(YES, "With --fix: do not ask for confirmation."));
+        command.addOption(MessageLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0..*")
@@ -82,27 +82,27 @@ public final class DoctorCommand {
 
     /** Runs the checks and prints the findings. Returns 1 if there is an error. */
     public int run(ParseResult command) {
-        Optional<String> language = SpokenLanguage.asked(command);
-        Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
+        Optional<String> language = MessageLanguage.requested(command);
+        Optional<String> usageError = language.flatMap(MessageLanguage::problem);
         List<Path> files = command.matchedPositionalValue(0, List.of());
         boolean fix = command.hasMatchedOption(FIX);
-        if (wrong.isEmpty() && fix && !files.isEmpty()) {
-            wrong = Optional.of("--fix is about this machine, not about files");
+        if (usageError.isEmpty() && fix && !files.isEmpty()) {
+            usageError = Optional.of("--fix is about this machine, not about files");
         }
-        if (wrong.isPresent()) {
-            return failed(wrong.get());
+        if (usageError.isPresent()) {
+            return failed(usageError.get());
         }
         if (fix && !remedy.offer(command.hasMatchedOption(YES))) {
             return FAILED;
         }
-        boolean french = SpokenLanguage.isFrench(language, environment);
+        boolean french = MessageLanguage.isFrench(language, environment);
         try {
             List<Finding> findings =
                     files.isEmpty() ? doctor.findings(others, french) : doctor.files(files, french);
             out.print(
                     command.hasMatchedOption(JSON)
-                            ? HouseDoctor.json(findings) + "\n"
-                            : DoctorText.of(findings, new DoctorWords(french)));
+                            ? LocalDiagnostics.json(findings) + "\n"
+                            : DoctorText.of(findings, new DoctorMessages(french)));
             out.flush();
             return findings.stream()
                             .anyMatch(each -> each.severity().equals(Severity.ERROR.label()))

@@ -11,27 +11,27 @@ final class DoctorText {
 
     private DoctorText() {}
 
-    static String of(List<Finding> findings, DoctorWords words) {
+    static String of(List<Finding> findings, DoctorMessages messages) {
         Map<String, StringBuilder> machines = new LinkedHashMap<>();
         for (Finding finding : findings) {
             StringBuilder text =
                     machines.computeIfAbsent(
                             finding.machine(), name -> new StringBuilder(name).append('\n'));
             text.append(INDENT)
-                    .append(words.raw("level." + finding.severity()))
+                    .append(messages.raw("level." + finding.severity()))
                     .append(": ")
                     .append(indented(finding.title()))
                     .append(" [")
                     .append(finding.id())
                     .append("]\n");
-            part(text, finding.detail());
+            appendParagraph(text, finding.detail());
             if (!finding.fix().isEmpty()) {
-                part(text, words.raw("label.fix") + finding.fix());
+                appendParagraph(text, messages.raw("label.fix") + finding.fix());
             }
         }
         return String.join("\n", machines.values())
                 + "\n"
-                + words.say(
+                + messages.format(
                         "summary",
                         Map.of(
                                 "errors",
@@ -45,9 +45,9 @@ final class DoctorText {
                 + "\n";
     }
 
-    private static void part(StringBuilder text, String part) {
-        if (!part.isEmpty()) {
-            text.append(INDENT).append(INDENT).append(INDENT).append(indented(part)).append('\n');
+    private static void appendParagraph(StringBuilder text, String paragraph) {
+        if (!paragraph.isEmpty()) {
+            text.append(INDENT).append(INDENT).append(INDENT).append(indented(paragraph)).append('\n');
         }
     }
 

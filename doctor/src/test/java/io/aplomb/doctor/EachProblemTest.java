@@ -3,9 +3,9 @@ package io.aplomb.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.Problem;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests each problem with one machine that has it and one that does not. */
 final class EachProblemTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
-    /** Two machines that differ in one respect. @param sick the findings for the faulty one @param well the findings for the healthy one */
-    record Case(List<Found> sick, List<Found> well) {}
+    /** Two machines that differ in one respect. @param faulty the findings for the faulty one @param healthy the findings for the healthy one */
+    record Case(List<DetectedProblem> faulty, List<DetectedProblem> healthy) {}
 
     private Map<Problem, Case> cases() {
-        return new ProblemCases(folder).all();
+        return new ProblemCases(directory).all();
     }
 
     @Test
@@ -36,7 +36,7 @@ final class EachProblemTest {
     @Test
     void everyProblem_isInBothPages() throws IOException {
         for (String page : List.of("doctor.md", "fr/doctor.md")) {
-            String text = Files.readString(ProjectFolder.root().resolve("docs").resolve(page));
+            String text = Files.readString(ProjectDirectory.root().resolve("docs").resolve(page));
             for (Problem problem : Problem.values()) {
                 if (problem != Problem.HEALTHY) {
                     assertThat(text).as(page).contains("- `" + problem.id() + "` (");
@@ -56,12 +56,12 @@ final class EachProblemTest {
     }
 
     private static void check(Problem problem, Case both) {
-        assertThat(both.sick()).extracting(Found::problem).contains(problem);
-        assertThat(both.well()).extracting(Found::problem).doesNotContain(problem);
+        assertThat(both.faulty()).extracting(DetectedProblem::problem).contains(problem);
+        assertThat(both.healthy()).extracting(DetectedProblem::problem).doesNotContain(problem);
         for (boolean french : List.of(false, true)) {
-            DoctorWords words = new DoctorWords(french);
-            for (Found found : both.sick()) {
-                Finding finding = words.finding("lb1", found);
+            DoctorMessages messages = new DoctorMessages(french);
+            for (DetectedProblem found : both.faulty()) {
+                Finding finding = messages.finding("lb1", found);
                 assertThat(finding.title()).isNotBlank().doesNotContain("{");
                 assertThat(finding.id()).isEqualTo(found.problem().id());
             }

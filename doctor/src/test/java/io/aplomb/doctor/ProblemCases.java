@@ -6,30 +6,30 @@ import io.aplomb.doctor.check.AdvertChecks;
 import io.aplomb.doctor.check.CertificateChecks;
 import io.aplomb.doctor.check.ClusterChecks;
 import io.aplomb.doctor.check.ConfigurationChecks;
-import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.MachineChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.check.WeightChecks;
-import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.CertificateFile;
-import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Disk;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
-import io.aplomb.doctor.facts.HeardAdvert;
-import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.ReceivedAdvert;
+import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.Listener;
 import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.Lookup;
-import io.aplomb.doctor.facts.Memory;
-import io.aplomb.doctor.facts.Opening;
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
-import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.doctor.facts.MemoryInfo;
+import io.aplomb.doctor.facts.RequiredPort;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
+import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.doctor.gather.ConfigurationReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,12 +94,12 @@ final class ProblemCases {
             pcs resource create address ocf:heartbeat:IPaddr2 ip=10.0.0.100 op monitor interval=10s
             """;
 
-    private final Path folder;
+    private final Path directory;
     private final Map<Problem, Case> cases = new EnumMap<>(Problem.class);
     private int files;
 
-    ProblemCases(Path folder) {
-        this.folder = folder;
+    ProblemCases(Path directory) {
+        this.directory = directory;
     }
 
     Map<Problem, Case> all() {
@@ -113,12 +113,12 @@ final class ProblemCases {
         routers();
         clusters();
         platform();
-        add(Problem.HEALTHY, List.of(Found.of(Problem.HEALTHY)), List.of());
+        add(Problem.HEALTHY, List.of(DetectedProblem.of(Problem.HEALTHY)), List.of());
         return cases;
     }
 
-    private void add(Problem problem, List<Found> sick, List<Found> well) {
-        Case former = cases.put(problem, new Case(sick, well));
+    private void add(Problem problem, List<DetectedProblem> faulty, List<DetectedProblem> healthy) {
+        Case former = cases.put(problem, new Case(faulty, healthy));
         if (former != null) {
             throw new IllegalStateException("two cases for " + problem);
         }
@@ -128,7 +128,7 @@ final class ProblemCases {
         try {
             List<Path> paths = new ArrayList<>();
             for (String text : texts) {
-                paths.add(Files.writeString(folder.resolve("file" + files++), text));
+                paths.add(Files.writeString(directory.resolve("file" + files++), text));
             }
             return ConfigurationReader.ofMachine("lb1", false).read(paths, NOW);
         } catch (IOException unreadable) {
@@ -145,12 +145,12 @@ final class ProblemCases {
     private void machine() {
         add(
                 Problem.CLOCK_UNSYNCHRONISED,
-                MachineChecks.clock(new Clock(false, List.of())),
-                MachineChecks.clock(new Clock(true, List.of("chronyd"))));
+                MachineChecks.clock(new ClockStatus(false, List.of())),
+                MachineChecks.clock(new ClockStatus(true, List.of("chronyd"))));
         add(
                 Problem.MEMORY_LOW,
-                MachineChecks.memory(new Memory(4 * GIB, 100 * MIB), List.of()),
-                MachineChecks.memory(new Memory(4 * GIB, GIB), List.of()));
+                MachineChecks.memory(new MemoryInfo(4 * GIB, 100 * MIB), List.of()),
+                MachineChecks.memory(new MemoryInfo(4 * GIB, GIB), List.of()));
         add(
                 Problem.DISK_FULL,
                 disk(100 * GIB, 10 * MIB, false, 1),
@@ -165,32 +165,32 @@ final class ProblemCases {
         add(
                 Problem.PROTECTION_OFF,
                 MachineChecks.surroundings(
-                        new Surroundings(List.of(), List.of("SELinux")), List.of()),
-                MachineChecks.surroundings(new Surroundings(List.of(), List.of()), List.of()));
+                        new HostEnvironment(List.of(), List.of("SELinux")), List.of()),
+                MachineChecks.surroundings(new HostEnvironment(List.of(), List.of()), List.of()));
     }
 
-    private static List<Found> disk(long size, long free, boolean readOnly, double writeMs) {
+    private static List<DetectedProblem> disk(long size, long free, boolean readOnly, double writeMs) {
         return MachineChecks.disks(List.of(new Disk("/var/lib", size, free, readOnly, writeMs)));
     }
 
-    private static Program program(Part part, String name) {
-        return new Program(7, name, part, List.of(), 1 << 20, 1 << 20, 0, "");
+    private static ProcessInfo program(Part part, String name) {
+        return new ProcessInfo(7, name, part, List.of(), 1 << 20, 1 << 20, 0, "");
     }
 
     private void programs() {
-        Program vrrp = program(Part.VRRP, "keepalived");
+        ProcessInfo vrrp = program(Part.VRRP, "keepalived");
         add(
                 Problem.PROCESS_LIMIT,
                 MachineChecks.processes(
-                        List.of(new Program(7, "a", Part.DAEMON, List.of(), 9, 100, 0, ""))),
+                        List.of(new ProcessInfo(7, "a", Part.DAEMON, List.of(), 9, 100, 0, ""))),
                 MachineChecks.processes(List.of(vrrp)));
         add(
                 Problem.SWAPPED,
                 MachineChecks.memory(
-                        new Memory(GIB, GIB),
-                        List.of(new Program(7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
-                MachineChecks.memory(new Memory(GIB, GIB), List.of(vrrp)));
-        Surroundings quiet = new Surroundings(List.of(), List.of());
+                        new MemoryInfo(GIB, GIB),
+                        List.of(new ProcessInfo(7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
+                MachineChecks.memory(new MemoryInfo(GIB, GIB), List.of(vrrp)));
+        HostEnvironment quiet = new HostEnvironment(List.of(), List.of());
         add(
                 Problem.RIVAL_RUNS,
                 MachineChecks.surroundings(
@@ -198,7 +198,7 @@ final class ProblemCases {
                 // The two programs do different jobs.
                 MachineChecks.surroundings(
                         quiet, List.of(vrrp, program(Part.FOREIGN, "corosync"))));
-        Surroundings booting = new Surroundings(List.of("keepalived"), List.of());
+        HostEnvironment booting = new HostEnvironment(List.of("keepalived"), List.of());
         add(
                 Problem.RIVAL_STARTS,
                 MachineChecks.surroundings(booting, List.of(vrrp)),
@@ -208,7 +208,7 @@ final class ProblemCases {
     private void kernel() {
         Configurations proxy = read(PROXY);
         List<LocalAddress> local = List.of(new LocalAddress("eth0", ip("10.0.0.7"), 24));
-        Kernel strict = new Kernel(Map.of(NetworkChecks.NONLOCAL_V4, "0"));
+        KernelSettings strict = new KernelSettings(Map.of(NetworkChecks.NONLOCAL_V4, "0"));
         add(
                 Problem.NONLOCAL_BIND,
                 NetworkChecks.addresses(proxy, local, strict),
@@ -220,16 +220,16 @@ final class ProblemCases {
                         new LocalAddress("eth0", ip("10.0.0.7"), 24));
         add(
                 Problem.ARP_ANSWERS,
-                NetworkChecks.routing(hidden, new Kernel(Map.of())),
+                NetworkChecks.routing(hidden, new KernelSettings(Map.of())),
                 NetworkChecks.routing(
-                        hidden, new Kernel(Map.of("net.ipv4.conf.all.arp_ignore", "1"))));
+                        hidden, new KernelSettings(Map.of("net.ipv4.conf.all.arp_ignore", "1"))));
         List<LocalAddress> tunnel = List.of(new LocalAddress("tunl0", ip("10.0.0.100"), 32));
         add(
                 Problem.REVERSE_PATH,
                 NetworkChecks.routing(
-                        tunnel, new Kernel(Map.of("net.ipv4.conf.all.rp_filter", "1"))),
+                        tunnel, new KernelSettings(Map.of("net.ipv4.conf.all.rp_filter", "1"))),
                 NetworkChecks.routing(
-                        tunnel, new Kernel(Map.of("net.ipv4.conf.all.rp_filter", "2"))));
+                        tunnel, new KernelSettings(Map.of("net.ipv4.conf.all.rp_filter", "2"))));
         add(
                 Problem.ACCEPT_QUEUE,
                 capacity(proxy, List.of(), Map.of(NetworkChecks.ACCEPT_QUEUE, "128")),
@@ -244,14 +244,14 @@ final class ProblemCases {
                 capacity(proxy, List.of(serving(proxy, 524_288)), Map.of()));
     }
 
-    private static List<Found> capacity(
-            Configurations proxy, List<Program> programs, Map<String, String> settings) {
-        return NetworkChecks.capacity(proxy.proxies(), programs, new Kernel(settings));
+    private static List<DetectedProblem> capacity(
+            Configurations proxy, List<ProcessInfo> programs, Map<String, String> settings) {
+        return NetworkChecks.capacity(proxy.proxies(), programs, new KernelSettings(settings));
     }
 
-    private static Program serving(Configurations proxy, long openFiles) {
+    private static ProcessInfo serving(Configurations proxy, long openFiles) {
         List<String> names = proxy.proxies().getFirst().files();
-        return new Program(7, "haproxy", Part.PROXY, names, openFiles, 1 << 20, 0, "");
+        return new ProcessInfo(7, "haproxy", Part.PROXY, names, openFiles, 1 << 20, 0, "");
     }
 
     private void ports() {
@@ -268,7 +268,7 @@ final class ProblemCases {
                         read(PROXY, PROXY.replace(":80\n", ":81\n")).proxies(),
                         List.of(),
                         List.of()));
-        Opening clients = new Opening("tcp", 80, "clients");
+        RequiredPort clients = new RequiredPort("tcp", 80, "clients");
         add(
                 Problem.FIREWALL_CLOSED,
                 NetworkChecks.firewall(filter(Verdict.DROP), List.of(clients)),
@@ -295,11 +295,11 @@ final class ProblemCases {
                 lookup(new Lookup("db", List.of("10.0.0.9"), 50)));
     }
 
-    private static List<Found> lookup(Lookup lookup) {
+    private static List<DetectedProblem> lookup(Lookup lookup) {
         return NetworkChecks.names("lb1", List.of(lookup), true);
     }
 
-    private static List<Found> certificate(
+    private static List<DetectedProblem> certificate(
             String trouble, long days, boolean named, boolean chain, boolean key, boolean reads) {
         return CertificateChecks.of(
                 List.of(
@@ -316,32 +316,32 @@ final class ProblemCases {
     }
 
     private void certificates() {
-        List<Found> well = certificate("", 60, true, true, true, true);
+        List<DetectedProblem> healthy = certificate("", 60, true, true, true, true);
         add(
                 Problem.CERTIFICATE_UNUSABLE,
                 certificate("no certificate in it", 60, true, true, true, true),
-                well);
-        add(Problem.CERTIFICATE_EXPIRED, certificate("", -2, true, true, true, true), well);
-        add(Problem.CERTIFICATE_EXPIRES, certificate("", 5, true, true, true, true), well);
-        add(Problem.CERTIFICATE_NAMES, certificate("", 60, false, true, true, true), well);
-        add(Problem.CERTIFICATE_CHAIN, certificate("", 60, true, false, true, true), well);
-        add(Problem.CERTIFICATE_KEY, certificate("", 60, true, true, false, true), well);
-        add(Problem.CERTIFICATE_UNREADABLE, certificate("", 60, true, true, true, false), well);
+                healthy);
+        add(Problem.CERTIFICATE_EXPIRED, certificate("", -2, true, true, true, true), healthy);
+        add(Problem.CERTIFICATE_EXPIRES, certificate("", 5, true, true, true, true), healthy);
+        add(Problem.CERTIFICATE_NAMES, certificate("", 60, false, true, true, true), healthy);
+        add(Problem.CERTIFICATE_CHAIN, certificate("", 60, true, false, true, true), healthy);
+        add(Problem.CERTIFICATE_KEY, certificate("", 60, true, true, false, true), healthy);
+        add(Problem.CERTIFICATE_UNREADABLE, certificate("", 60, true, true, true, false), healthy);
     }
 
-    private List<Found> proxy(String text) {
+    private List<DetectedProblem> proxy(String text) {
         return ConfigurationChecks.proxy(read(text).proxies().getFirst());
     }
 
     private void proxies() {
-        List<Found> well = proxy(PROXY);
-        add(Problem.CONFIGURATION, proxy(PROXY.replace("mode http", "mode htp")), well);
-        add(Problem.NO_CHECKS, proxy(PROXY.replace("b 10.0.0.2:80 check", "b 10.0.0.2:80")), well);
-        add(Problem.ONE_SERVER, proxy(PROXY.replaceAll(" *server b.*\n", "")), well);
+        List<DetectedProblem> healthy = proxy(PROXY);
+        add(Problem.CONFIGURATION, proxy(PROXY.replace("mode http", "mode htp")), healthy);
+        add(Problem.NO_CHECKS, proxy(PROXY.replace("b 10.0.0.2:80 check", "b 10.0.0.2:80")), healthy);
+        add(Problem.ONE_SERVER, proxy(PROXY.replaceAll(" *server b.*\n", "")), healthy);
         add(
                 Problem.UNVERIFIED_SERVER,
                 proxy(PROXY.replace("check maxconn", "check ssl verify none maxconn")),
-                well);
+                healthy);
     }
 
     private void routers() {
@@ -371,82 +371,82 @@ final class ProblemCases {
                 WeightChecks.of(read(ROUTER, backup).routers(), List.of(), false));
         add(
                 Problem.ROUTER_CLASH,
-                heard(List.of("10.0.0.200"), "other addresses"),
-                heard(List.of("10.0.0.100"), ""));
+                checkAdvert(List.of("10.0.0.200"), "other addresses"),
+                checkAdvert(List.of("10.0.0.100"), ""));
         add(
                 Problem.ADVERTS_REFUSED,
-                heard(List.of("10.0.0.100"), "wrong password"),
-                heard(List.of("10.0.0.100"), ""));
+                checkAdvert(List.of("10.0.0.100"), "wrong password"),
+                checkAdvert(List.of("10.0.0.100"), ""));
     }
 
-    private List<Found> heard(List<String> addresses, String trouble) {
+    private List<DetectedProblem> checkAdvert(List<String> addresses, String trouble) {
         return AdvertChecks.of(
                 read(ROUTER).routers(),
-                List.of(new HeardAdvert("eth0", "10.0.0.2", 51, 100, addresses, trouble)));
+                List.of(new ReceivedAdvert("eth0", "10.0.0.2", 51, 100, addresses, trouble)));
     }
 
-    private List<Found> cluster(String script) {
+    private List<DetectedProblem> cluster(String script) {
         return ClusterChecks.of(read(script).clusters().getFirst(), NOW);
     }
 
     private void clusters() {
-        List<Found> well = cluster(CLUSTER);
+        List<DetectedProblem> healthy = cluster(CLUSTER);
         String unfenced =
                 CLUSTER.replaceAll("pcs stonith.*", "pcs property set stonith-enabled=false");
         String pair = unfenced.replace("a b c", "a b");
-        add(Problem.FENCING_OFF, cluster(unfenced), well);
-        add(Problem.FENCING_WITHOUT_DEVICE, cluster(CLUSTER.replaceAll("pcs stonith.*", "")), well);
+        add(Problem.FENCING_OFF, cluster(unfenced), healthy);
+        add(Problem.FENCING_WITHOUT_DEVICE, cluster(CLUSTER.replaceAll("pcs stonith.*", "")), healthy);
         add(Problem.TWO_NODES, cluster(pair), cluster(unfenced));
         add(
                 Problem.SPLIT_BRAIN,
                 cluster(pair + "pcs property set no-quorum-policy=ignore\n"),
                 cluster(pair));
-        add(Problem.TWO_NODES_FENCED, cluster(CLUSTER.replace("a b c", "a b")), well);
+        add(Problem.TWO_NODES_FENCED, cluster(CLUSTER.replace("a b c", "a b")), healthy);
         add(
                 Problem.UNWATCHED_RESOURCE,
                 cluster(CLUSTER.replace("interval=10s", "interval=0s")),
-                well);
+                healthy);
         add(
                 Problem.MOVE_LEFT,
                 cluster(CLUSTER + "pcs resource move-with-constraint address b\n"),
-                well);
+                healthy);
     }
 
-    private static Card card(String zone, String version, long atMs, String address) {
-        return new Card(
+    private static NodeSummary summary(String zone, String version, long atMs, String address) {
+        return new NodeSummary(
                 "lb2", version, atMs, 3_000, zone, List.of(new Lookup("db", List.of(address), 0)));
     }
 
     private void platform() {
-        Card here = card("UTC", "1.0", NOW_MS, "10.0.0.9");
-        List<Found> well = PlatformChecks.compare(here, here, NOW_MS - 4_000, NOW_MS + 2_000);
+        NodeSummary here = summary("UTC", "1.0", NOW_MS, "10.0.0.9");
+        List<DetectedProblem> healthy = PlatformChecks.compare(here, here, NOW_MS - 4_000, NOW_MS + 2_000);
         add(
                 Problem.CLOCK_DIFFERS,
                 PlatformChecks.compare(
-                        here, card("UTC", "1.0", NOW_MS, "10.0.0.9"), NOW_MS, NOW_MS + 5_000),
-                well);
+                        here, summary("UTC", "1.0", NOW_MS, "10.0.0.9"), NOW_MS, NOW_MS + 5_000),
+                healthy);
         add(
                 Problem.TIME_ZONE_DIFFERS,
                 PlatformChecks.compare(
                         here,
-                        card("Europe/Paris", "1.0", NOW_MS, "10.0.0.9"),
+                        summary("Europe/Paris", "1.0", NOW_MS, "10.0.0.9"),
                         NOW_MS - 3_000,
                         NOW_MS),
-                well);
+                healthy);
         add(
                 Problem.VERSION_DIFFERS,
                 PlatformChecks.compare(
-                        here, card("UTC", "1.1", NOW_MS, "10.0.0.9"), NOW_MS - 3_000, NOW_MS),
-                well);
+                        here, summary("UTC", "1.1", NOW_MS, "10.0.0.9"), NOW_MS - 3_000, NOW_MS),
+                healthy);
         add(
                 Problem.NAMES_DIFFER,
                 PlatformChecks.compare(
-                        here, card("UTC", "1.0", NOW_MS, "10.0.0.8"), NOW_MS - 3_000, NOW_MS),
-                well);
-        add(Problem.MACHINE_BUSY, List.of(Found.of(Problem.MACHINE_BUSY)), well);
+                        here, summary("UTC", "1.0", NOW_MS, "10.0.0.8"), NOW_MS - 3_000, NOW_MS),
+                healthy);
+        add(Problem.MACHINE_BUSY, List.of(DetectedProblem.of(Problem.MACHINE_BUSY)), healthy);
         add(
                 Problem.MACHINE_SILENT,
-                List.of(Found.of(Problem.MACHINE_SILENT, "reason", "connection refused")),
-                well);
+                List.of(DetectedProblem.of(Problem.MACHINE_SILENT, "reason", "connection refused")),
+                healthy);
     }
 }

@@ -18,30 +18,30 @@ public final class PrivateFiles {
 
     private static final FileAttribute<?> OWNER =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    private static final FileAttribute<?> FOLDER_OF_OWNER =
+    private static final FileAttribute<?> OWNER_DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private PrivateFiles() {}
 
     /** Creates the directory if it is missing. */
-    public static Path folder(Path folder) throws IOException {
-        return Files.isDirectory(folder)
-                ? folder
-                : Files.createDirectories(folder, FOLDER_OF_OWNER);
+    public static Path ensureDirectory(Path directory) throws IOException {
+        return Files.isDirectory(directory)
+                ? directory
+                : Files.createDirectories(directory, OWNER_DIRECTORY);
     }
 
     /** Creates an empty file if it is missing. */
-    public static Path present(Path file) throws IOException {
+    public static Path ensureFile(Path file) throws IOException {
         try {
             return Files.createFile(file, OWNER);
-        } catch (FileAlreadyExistsException there) {
+        } catch (FileAlreadyExistsException exists) {
             return file;
         }
     }
 
     /** Acquires an exclusive file lock, waiting for other processes to release it. @return a channel that releases the lock when closed */
     public static FileChannel lock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(present(file), StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(ensureFile(file), StandardOpenOption.WRITE);
         var _ = channel.lock();
         return channel;
     }
@@ -53,9 +53,9 @@ public final class PrivateFiles {
         Set<StandardOpenOption> options =
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (FileChannel channel = FileChannel.open(next, options, OWNER)) {
-            ByteBuffer octets = StandardCharsets.UTF_8.encode(text);
-            while (octets.hasRemaining()) {
-                channel.write(octets);
+            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
             }
             channel.force(true);
         }

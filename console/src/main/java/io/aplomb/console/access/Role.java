@@ -18,14 +18,14 @@ public enum Role {
     }
 
     /** Returns the lower-case name used in JSON and on the command line, such as {@code viewer}. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the role with the given name, ignoring case. */
-    public static Optional<Role> of(String word) {
+    public static Optional<Role> of(String label) {
         for (Role role : values()) {
-            if (role.word().equalsIgnoreCase(word)) {
+            if (role.label().equalsIgnoreCase(label)) {
                 return Optional.of(role);
             }
         }

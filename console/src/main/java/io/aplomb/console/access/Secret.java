@@ -16,10 +16,10 @@ final class Secret {
     private Secret() {}
 
     /** Returns a new secret that is safe to use in cookies and headers. */
-    static String make() {
-        byte[] octets = new byte[SIZE_BYTES];
-        RANDOM.nextBytes(octets);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(octets);
+    static String generate() {
+        byte[] bytes = new byte[SIZE_BYTES];
+        RANDOM.nextBytes(bytes);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
     /** Returns the hexadecimal SHA-256 hash, which is stored instead of the secret. */
@@ -33,7 +33,7 @@ final class Secret {
     }
 
     /** Compares two hashes in constant time. */
-    static boolean same(String hash, String other) {
+    static boolean constantTimeEquals(String hash, String other) {
         return MessageDigest.isEqual(
                 hash.getBytes(StandardCharsets.US_ASCII),
                 other.getBytes(StandardCharsets.US_ASCII));

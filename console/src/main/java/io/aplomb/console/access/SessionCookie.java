@@ -30,7 +30,7 @@ public final class SessionCookie {
     }
 
     /** Returns a Set-Cookie value that deletes the cookie. */
-    public static String forget(Request request) {
+    public static String expire(Request request) {
         return name(request) + "=; Max-Age=0" + attributes(request);
     }
 

@@ -17,12 +17,12 @@ public final class Sessions {
     private static final int MAX_SESSIONS = 1_000;
 
     /** Keeps one user from evicting others by logging in repeatedly. */
-    static final int MAX_SESSIONS_OF_TOKEN = 50;
+    static final int MAX_SESSIONS_PER_TOKEN = 50;
 
-    private static final long UNUSED_NS = TimeUnit.HOURS.toNanos(12);
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.HOURS.toNanos(12);
 
     /** Long enough to open the link in a browser. */
-    private static final long INVITED_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long INVITATION_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final TokenStore tokens;
     private final Clock clock;
@@ -48,16 +48,16 @@ public final class Sessions {
         if (administrator.isEmpty()) {
             return Optional.empty();
         }
-        String word = Secret.make();
+        String code = Secret.generate();
         invitation =
                 new Invitation(
-                        Secret.hash(word), administrator.get(), clock.monotonicNs() + INVITED_NS);
-        return Optional.of(word);
+                        Secret.hash(code), administrator.get(), clock.monotonicNs() + INVITATION_TIMEOUT_NS);
+        return Optional.of(code);
     }
 
     /** Opens a session for a token or invitation code. @return the session identifier for the cookie; empty if the token is invalid */
     public synchronized Optional<String> open(String token) throws IOException {
-        String tokenHash = invited(Secret.hash(token));
+        String tokenHash = redeemInvitation(Secret.hash(token));
         if (tokens.holderOfHash(tokenHash).isEmpty()) {
             return Optional.empty();
         }
@@ -68,20 +68,20 @@ public final class Sessions {
                         same.add(hash);
                     }
                 });
-        if (same.size() >= MAX_SESSIONS_OF_TOKEN) {
+        if (same.size() >= MAX_SESSIONS_PER_TOKEN) {
             sessions.remove(same.getFirst());
         } else if (sessions.size() >= MAX_SESSIONS) {
             sessions.remove(sessions.keySet().iterator().next());
         }
-        String identifier = Secret.make();
+        String identifier = Secret.generate();
         sessions.put(Secret.hash(identifier), new Session(tokenHash, clock.monotonicNs()));
         return Optional.of(identifier);
     }
 
     /** Consumes the invitation if the hash matches it, and returns its token's hash unless it has expired. Otherwise returns the argument. */
-    private String invited(String hash) {
+    private String redeemInvitation(String hash) {
         Invitation open = invitation;
-        if (open == null || !Secret.same(open.hash(), hash)) {
+        if (open == null || !Secret.constantTimeEquals(open.hash(), hash)) {
             return hash;
         }
         invitation = null;
@@ -97,7 +97,7 @@ public final class Sessions {
         }
         long nowNs = clock.monotonicNs();
         Optional<Caller> holder =
-                nowNs - session.usedNs() > UNUSED_NS
+                nowNs - session.usedNs() > IDLE_TIMEOUT_NS
                         ? Optional.empty()
                         : tokens.holderOfHash(session.tokenHash());
         if (holder.isPresent()) {

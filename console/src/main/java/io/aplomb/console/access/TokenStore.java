@@ -33,28 +33,28 @@ public final class TokenStore {
     /** Bounded because each request is compared with every token. */
     private static final int MAX_TOKENS = 1_000;
 
-    private final Path folder;
+    private final Path directory;
     private final Gson gson = new GsonBuilder().setPrettyPrinting().create();
 
     private List<Entry> entries = List.of();
-    private String seen = "";
+    private String loadedVersion = "";
 
     /** The public attributes of a token. @param madeMs the creation time, in epoch milliseconds */
     public record Token(String name, Role role, long madeMs) {}
 
     private record Entry(String name, Role role, long madeMs, String hash) {}
 
-    /** @param folder the console's directory; created if missing */
-    public TokenStore(Path folder) throws IOException {
-        this.folder = PrivateFiles.folder(folder);
+    /** @param directory the console's directory; created if missing */
+    public TokenStore(Path directory) throws IOException {
+        this.directory = PrivateFiles.ensureDirectory(directory);
     }
 
     /** Creates an administrator token and writes it to a file, unless a token already exists. @return the file; empty if a token already exists */
-    public synchronized Optional<Path> makeFirst() throws IOException {
+    public synchronized Optional<Path> createInitialToken() throws IOException {
         if (!tokens().isEmpty()) {
             return Optional.empty();
         }
-        Path file = folder.resolve(FIRST_TOKEN_FILE);
+        Path file = directory.resolve(FIRST_TOKEN_FILE);
         Optional<String> text = add(FIRST_NAME, Role.ADMIN);
         if (text.isEmpty()) {
             return Optional.empty();
@@ -64,13 +64,13 @@ public final class TokenStore {
     }
 
     /** Returns whether a token name is valid: at most 64 letters, digits and {@code . _ @ -}. */
-    public static boolean mayBeNamed(String name) {
+    public static boolean isValidName(String name) {
         return NAME.matcher(name).matches();
     }
 
     /** Creates a token. @return its secret, which cannot be retrieved later; empty if the name is taken */
     public synchronized Optional<String> add(String name, Role role) throws IOException {
-        if (!mayBeNamed(name)) {
+        if (!isValidName(name)) {
             throw new IllegalArgumentException("invalid token name: " + name);
         }
         try (FileChannel _ = lock()) {
@@ -81,7 +81,7 @@ public final class TokenStore {
             if (entries.size() >= MAX_TOKENS) {
                 throw new IOException("There are " + MAX_TOKENS + " tokens; remove some first.");
             }
-            String text = PREFIX + Secret.make();
+            String text = PREFIX + Secret.generate();
             List<Entry> more = new ArrayList<>(entries);
             more.add(new Entry(name, role, System.currentTimeMillis(), Secret.hash(text)));
             store(more);
@@ -120,7 +120,7 @@ public final class TokenStore {
         load();
         Optional<Caller> holder = Optional.empty();
         for (Entry entry : entries) {
-            if (Secret.same(entry.hash(), hash)) {
+            if (Secret.constantTimeEquals(entry.hash(), hash)) {
                 holder = Optional.of(new Caller(entry.name(), entry.role()));
             }
         }
@@ -141,23 +141,23 @@ public final class TokenStore {
     }
 
     private FileChannel lock() throws IOException {
-        return PrivateFiles.lock(folder.resolve(LOCK_FILE));
+        return PrivateFiles.lock(directory.resolve(LOCK_FILE));
     }
 
     /** Reloads the file if it has changed. */
     private void load() throws IOException {
-        Path file = folder.resolve(FILE);
+        Path file = directory.resolve(FILE);
         try {
             String now = version(file);
-            if (now.equals(seen)) {
+            if (now.equals(loadedVersion)) {
                 return;
             }
             Entry[] read = gson.fromJson(Files.readString(file), Entry[].class);
             entries = read == null ? List.of() : List.of(read);
-            seen = now;
+            loadedVersion = now;
         } catch (NoSuchFileException none) {
             entries = List.of();
-            seen = "";
+            loadedVersion = "";
         } catch (JsonParseException | NullPointerException broken) {
             throw new IOException(
                     file + " is corrupt. Delete it to reset all tokens.", broken);
@@ -165,10 +165,10 @@ public final class TokenStore {
     }
 
     private void store(List<Entry> changed) throws IOException {
-        Path file = folder.resolve(FILE);
+        Path file = directory.resolve(FILE);
         PrivateFiles.write(file, gson.toJson(changed) + "\n");
         entries = List.copyOf(changed);
-        seen = version(file);
+        loadedVersion = version(file);
     }
 
     /** Returns a version stamp. Every change replaces the file, so inode, modification time and size identify it. */

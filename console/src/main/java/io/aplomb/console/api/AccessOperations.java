@@ -2,17 +2,17 @@ package io.aplomb.console.api;
 
 import com.google.gson.reflect.TypeToken;
 import io.aplomb.console.access.Caller;
-import io.aplomb.console.access.Door;
+import io.aplomb.console.access.Authenticator;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.SessionCookie;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.access.TokenStore.Token;
-import io.aplomb.console.api.Operation.Kind;
-import io.aplomb.console.api.Operation.Method;
-import io.aplomb.console.api.Operation.Note;
-import io.aplomb.console.api.Operation.Query;
-import io.aplomb.console.audit.Deed;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.api.ApiOperation.Kind;
+import io.aplomb.console.api.ApiOperation.Method;
+import io.aplomb.console.api.ApiOperation.AuditMode;
+import io.aplomb.console.api.ApiOperation.Query;
+import io.aplomb.console.audit.AuditEntry;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import java.io.IOException;
 import java.util.List;
@@ -22,12 +22,12 @@ import java.util.Optional;
 final class AccessOperations {
 
     private static final int CONFLICT = 409;
-    private static final int DEEDS = 200;
-    private static final int MAX_DEEDS = 10_000;
+    private static final int DEFAULT_AUDIT_ENTRIES = 200;
+    private static final int MAX_AUDIT_ENTRIES = 10_000;
 
-    private final Services services;
+    private final ApiServices services;
 
-    AccessOperations(Services services) {
+    AccessOperations(ApiServices services) {
         this.services = services;
     }
 
@@ -38,11 +38,11 @@ final class AccessOperations {
     record NewToken(String name, Role role) {}
 
     /** A new token. This is the only response that contains its secret. */
-    record MadeToken(String name, Role role, String token) {}
+    record CreatedToken(String name, Role role, String token) {}
 
-    void addTo(Operations table) {
+    void addTo(RoutingTable table) {
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.POST,
                         "/session",
                         Optional.empty(),
@@ -50,16 +50,16 @@ final class AccessOperations {
                         List.of(),
                         Optional.of(LogIn.class),
                         Caller.class,
-                        Note.AFTER,
+                        AuditMode.AFTER,
                         this::logIn));
         table.get(
                 "/session",
                 Role.VIEWER,
                 "Returns the caller's name and role.",
                 Caller.class,
-                call -> Json.reply(call.caller().orElseThrow(Door::unknown)));
+                call -> JsonResponses.reply(call.caller().orElseThrow(Authenticator::invalidToken)));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.DELETE,
                         "/session",
                         Optional.empty(),
@@ -67,27 +67,27 @@ final class AccessOperations {
                         List.of(),
                         Optional.empty(),
                         Done.class,
-                        Note.NEVER,
+                        AuditMode.NEVER,
                         this::logOut));
         table.get(
                 "/tokens",
                 Role.ADMIN,
                 "Lists the tokens.",
                 TypeToken.getParameterized(List.class, Token.class).getType(),
-                _ -> Json.reply(services.tokens().tokens()));
+                _ -> JsonResponses.reply(services.tokens().tokens()));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.POST,
                         "/tokens",
                         Optional.of(Role.ADMIN),
                         "Creates a token. Its secret is shown only once.",
                         List.of(),
                         Optional.of(NewToken.class),
-                        MadeToken.class,
-                        Note.BEFORE,
-                        this::make));
+                        CreatedToken.class,
+                        AuditMode.BEFORE,
+                        this::create));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.DELETE,
                         "/tokens/{name}",
                         Optional.of(Role.ADMIN),
@@ -95,71 +95,71 @@ final class AccessOperations {
                         List.of(),
                         Optional.empty(),
                         Done.class,
-                        Note.BEFORE,
+                        AuditMode.BEFORE,
                         this::remove));
         table.get(
                 "/audit",
                 Role.ADMIN,
                 "Returns the audit log, newest first.",
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of entries")),
-                TypeToken.getParameterized(List.class, Deed.class).getType(),
+                TypeToken.getParameterized(List.class, AuditEntry.class).getType(),
                 call ->
-                        Json.reply(
-                                services.audit().newest(call.number("lines", DEEDS, MAX_DEEDS))));
+                        JsonResponses.reply(
+                                services.audit().newest(call.number("lines", DEFAULT_AUDIT_ENTRIES, MAX_AUDIT_ENTRIES))));
     }
 
     /** Response body of an operation that has no result. */
     record Done(boolean done) {}
 
-    private Reply logIn(Call call) throws IOException, RefusedException {
+    private Reply logIn(ApiCall call) throws IOException, HttpStatusException {
         String identifier =
                 services.sessions()
                         .open(call.body(LogIn.class).token().strip())
-                        .orElseThrow(Door::unknown);
-        Caller caller = services.sessions().caller(identifier).orElseThrow(Door::unknown);
-        return Json.reply(caller).with("Set-Cookie", SessionCookie.set(call.request(), identifier));
+                        .orElseThrow(Authenticator::invalidToken);
+        Caller caller = services.sessions().caller(identifier).orElseThrow(Authenticator::invalidToken);
+        return JsonResponses.reply(caller).with("Set-Cookie", SessionCookie.set(call.request(), identifier));
     }
 
-    private Reply logOut(Call call) {
+    private Reply logOut(ApiCall call) {
         SessionCookie.of(call.request()).ifPresent(services.sessions()::close);
-        return Json.reply(new Done(true)).with("Set-Cookie", SessionCookie.forget(call.request()));
+        return JsonResponses.reply(new Done(true)).with("Set-Cookie", SessionCookie.expire(call.request()));
     }
 
-    private Reply make(Call call) throws IOException, RefusedException {
-        NewToken wanted = call.body(NewToken.class);
-        if (!TokenStore.mayBeNamed(wanted.name())) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
+    private Reply create(ApiCall call) throws IOException, HttpStatusException {
+        NewToken body = call.body(NewToken.class);
+        if (!TokenStore.isValidName(body.name())) {
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST,
                     "'name' must consist of at most 64 letters, digits and . _ @ -.",
                     "");
         }
         String text =
                 services.tokens()
-                        .add(wanted.name(), wanted.role())
+                        .add(body.name(), body.role())
                         .orElseThrow(
                                 () ->
-                                        new RefusedException(
+                                        new HttpStatusException(
                                                 CONFLICT,
-                                                "Token '" + wanted.name() + "' already exists.",
+                                                "Token '" + body.name() + "' already exists.",
                                                 "Remove it first, or choose another name."));
-        return Json.reply(new MadeToken(wanted.name(), wanted.role(), text));
+        return JsonResponses.reply(new CreatedToken(body.name(), body.role(), text));
     }
 
     private static boolean isAdmin(Token token) {
         return token.role() == Role.ADMIN;
     }
 
-    private Reply remove(Call call) throws IOException, RefusedException {
+    private Reply remove(ApiCall call) throws IOException, HttpStatusException {
         String name = call.name("name");
         List<Token> tokens = services.tokens().tokens();
-        Names.check("token", name, tokens.stream().map(Token::name));
+        NameValidator.check("token", name, tokens.stream().map(Token::name));
         if (tokens.stream().noneMatch(other -> isAdmin(other) && !other.name().equals(name))) {
-            throw new RefusedException(
+            throw new HttpStatusException(
                     CONFLICT,
                     "Without '" + name + "' there would be no administrator.",
                     "Create another administrator token first.");
         }
         var _ = services.tokens().remove(name); // A concurrent request may already have removed it.
-        return Json.reply(new Done(true));
+        return JsonResponses.reply(new Done(true));
     }
 }

@@ -6,12 +6,12 @@ import io.aplomb.api.platform.Action.MonitorVerb;
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.Action.ServerVerb;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.api.Operation.Handler;
-import io.aplomb.console.api.Operation.Method;
-import io.aplomb.console.api.Operation.Note;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.api.ApiOperation.Handler;
+import io.aplomb.console.api.ApiOperation.Method;
+import io.aplomb.console.api.ApiOperation.AuditMode;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,9 +24,9 @@ final class ActionOperations {
 
     private static final int MAX_WEIGHT = 256;
 
-    private final Services services;
+    private final ApiServices services;
 
-    ActionOperations(Services services) {
+    ActionOperations(ApiServices services) {
         this.services = services;
     }
 
@@ -46,11 +46,11 @@ final class ActionOperations {
     /** A backend to add, which inherits from a named {@code defaults} section. */
     record NewBackend(String name, String defaults, Optional<String> machine) {}
 
-    void addTo(Operations table) {
+    void addTo(RoutingTable table) {
         for (NodeVerb verb : NodeVerb.values()) {
             post(
                     table,
-                    "/nodes/{node}/" + word(verb),
+                    "/nodes/{node}/" + pathSegment(verb),
                     role(verb),
                     summary(verb),
                     Optional.empty(),
@@ -59,7 +59,7 @@ final class ActionOperations {
         for (ResourceVerb verb : ResourceVerb.values()) {
             post(
                     table,
-                    "/resources/{id}/" + word(verb),
+                    "/resources/{id}/" + pathSegment(verb),
                     Role.OPERATOR,
                     summary(verb),
                     verb == ResourceVerb.MOVE ? Optional.of(ToNode.class) : Optional.empty(),
@@ -68,7 +68,7 @@ final class ActionOperations {
         for (ServerVerb verb : ServerVerb.values()) {
             post(
                     table,
-                    "/servers/{backend}/{server}/" + word(verb),
+                    "/servers/{backend}/{server}/" + pathSegment(verb),
                     Role.OPERATOR,
                     summary(verb),
                     Optional.of(OnMachine.class),
@@ -92,7 +92,7 @@ final class ActionOperations {
         for (MonitorVerb verb : MonitorVerb.values()) {
             post(
                     table,
-                    "/monitors/{group}/{service}/" + word(verb),
+                    "/monitors/{group}/{service}/" + pathSegment(verb),
                     Role.OPERATOR,
                     summary(verb),
                     Optional.empty(),
@@ -101,7 +101,7 @@ final class ActionOperations {
     }
 
     /** Registers the operations on servers and backends. Adding or deleting one amounts to a configuration change and requires the admin role. */
-    private void addMembership(Operations table) {
+    private void addMembership(RoutingTable table) {
         post(
                 table,
                 "/servers/{backend}",
@@ -147,32 +147,32 @@ final class ActionOperations {
     }
 
     private static void post(
-            Operations table,
+            RoutingTable table,
             String path,
             Role role,
             String summary,
             Optional<Class<? extends Record>> body,
             Handler handler) {
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.POST,
                         path,
                         Optional.of(role),
                         summary,
                         List.of(),
                         body,
-                        Outcome.class,
-                        Note.BEFORE,
+                        ActionOutcome.class,
+                        AuditMode.BEFORE,
                         handler));
     }
 
-    private Reply onNode(Call call, NodeVerb verb) throws IOException, RefusedException {
+    private Reply onNode(ApiCall call, NodeVerb verb) throws IOException, HttpStatusException {
         names().node(call.name("node"));
         return act(call, new Action.OfNode(call.name("node"), verb));
     }
 
-    private Reply onResource(Call call, ResourceVerb verb) throws IOException, RefusedException {
-        Names names = names();
+    private Reply onResource(ApiCall call, ResourceVerb verb) throws IOException, HttpStatusException {
+        NameValidator names = names();
         names.resource(call.name("id"));
         Optional<String> toNode =
                 verb == ResourceVerb.MOVE ? call.body(ToNode.class).toNode() : Optional.empty();
@@ -182,7 +182,7 @@ final class ActionOperations {
         return act(call, new Action.OfResource(call.name("id"), verb, toNode));
     }
 
-    private Reply onServer(Call call, ServerVerb verb) throws IOException, RefusedException {
+    private Reply onServer(ApiCall call, ServerVerb verb) throws IOException, HttpStatusException {
         Optional<String> machine = call.body(OnMachine.class).machine();
         names().server(machine, call.name("backend"), call.name("server"));
         return act(
@@ -190,11 +190,11 @@ final class ActionOperations {
                 new Action.OfServer(machine, call.name("backend"), call.name("server"), verb));
     }
 
-    private Reply weight(Call call) throws IOException, RefusedException {
+    private Reply weight(ApiCall call) throws IOException, HttpStatusException {
         NewWeight wanted = call.body(NewWeight.class);
         if (wanted.weight() < 0 || wanted.weight() > MAX_WEIGHT) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "'weight' must be between 0 and 256.", "");
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST, "'weight' must be between 0 and 256.", "");
         }
         names().server(wanted.machine(), call.name("backend"), call.name("server"));
         return act(
@@ -206,20 +206,20 @@ final class ActionOperations {
                         wanted.weight()));
     }
 
-    private Reply addServer(Call call) throws IOException, RefusedException {
+    private Reply addServer(ApiCall call) throws IOException, HttpStatusException {
         NewServer wanted = call.body(NewServer.class);
         String backend = call.name("backend");
         names().backend(wanted.machine(), backend);
-        List<String> words = new ArrayList<>(List.of(wanted.name(), wanted.address()));
+        List<String> arguments = new ArrayList<>(List.of(wanted.name(), wanted.address()));
         wanted.parameters()
                 .filter(text -> !text.isBlank())
-                .ifPresent(text -> words.addAll(List.of(text.strip().split("\\s+"))));
+                .ifPresent(text -> arguments.addAll(List.of(text.strip().split("\\s+"))));
         return act(
                 call,
-                new Action.Membership(wanted.machine(), backend, MembershipVerb.ADD_SERVER, words));
+                new Action.Membership(wanted.machine(), backend, MembershipVerb.ADD_SERVER, arguments));
     }
 
-    private Reply deleteServer(Call call) throws IOException, RefusedException {
+    private Reply deleteServer(ApiCall call) throws IOException, HttpStatusException {
         Optional<String> machine = call.body(OnMachine.class).machine();
         String backend = call.name("backend");
         String server = call.name("server");
@@ -230,7 +230,7 @@ final class ActionOperations {
                         machine, backend, MembershipVerb.DELETE_SERVER, List.of(server)));
     }
 
-    private Reply addBackend(Call call) throws IOException, RefusedException {
+    private Reply addBackend(ApiCall call) throws IOException, HttpStatusException {
         NewBackend wanted = call.body(NewBackend.class);
         if (wanted.machine().isPresent()) {
             names().machine(wanted.machine().get());
@@ -244,33 +244,33 @@ final class ActionOperations {
                         List.of(wanted.defaults())));
     }
 
-    private Reply onBackend(Call call, MembershipVerb verb) throws IOException, RefusedException {
+    private Reply onBackend(ApiCall call, MembershipVerb verb) throws IOException, HttpStatusException {
         Optional<String> machine = call.body(OnMachine.class).machine();
         names().backend(machine, call.name("backend"));
         return act(call, new Action.Membership(machine, call.name("backend"), verb, List.of()));
     }
 
-    private Reply handOver(Call call) throws IOException, RefusedException {
+    private Reply handOver(ApiCall call) throws IOException, HttpStatusException {
         names().virtualIp(call.name("name"));
         return act(call, new Action.HandOver(call.name("name")));
     }
 
-    private Reply onMonitor(Call call, MonitorVerb verb) throws IOException, RefusedException {
+    private Reply onMonitor(ApiCall call, MonitorVerb verb) throws IOException, HttpStatusException {
         names().monitor(call.name("group"), call.name("service"));
         return act(call, new Action.OfMonitor(call.name("group"), call.name("service"), verb));
     }
 
-    private Names names() throws IOException {
-        return new Names(services.live().picture());
+    private NameValidator names() throws IOException {
+        return new NameValidator(services.live().snapshot());
     }
 
-    private Reply act(Call call, Action action) throws IOException {
-        Outcome outcome = services.platform().act(action, call.author());
-        services.live().lookNow();
-        return Json.outcome(outcome);
+    private Reply act(ApiCall call, Action action) throws IOException {
+        ActionOutcome outcome = services.platform().act(action, call.author());
+        services.live().sampleNow();
+        return JsonResponses.outcome(outcome);
     }
 
-    private static String word(Enum<?> verb) {
+    private static String pathSegment(Enum<?> verb) {
         return verb.name().toLowerCase(Locale.ROOT);
     }
 

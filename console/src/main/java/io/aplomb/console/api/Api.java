@@ -2,9 +2,9 @@ package io.aplomb.console.api;
 
 import io.aplomb.base.Clock;
 import io.aplomb.console.access.Caller;
-import io.aplomb.console.access.Door;
+import io.aplomb.console.access.Authenticator;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import io.aplomb.console.http.Request;
 import java.io.IOException;
@@ -28,67 +28,67 @@ public final class Api {
     private static final int MAX_BODY_BYTES = 8 * 1024 * 1024;
 
     /** An unauthenticated client only needs to send a token. */
-    private static final int MAX_STRANGERS_BODY_BYTES = 4 * 1024;
+    private static final int MAX_ANONYMOUS_BODY_BYTES = 4 * 1024;
 
-    private final List<Operation> table;
-    private final Door door;
-    private final Trail trail;
+    private final List<ApiOperation> table;
+    private final Authenticator authenticator;
+    private final Auditor auditor;
 
-    public Api(Services services, Clock clock) {
-        this.trail = new Trail(services.audit(), clock);
-        this.table = Operations.of(services);
-        this.door = services.door();
+    public Api(ApiServices services, Clock clock) {
+        this.auditor = new Auditor(services.audit(), clock);
+        this.table = RoutingTable.of(services);
+        this.authenticator = services.authenticator();
     }
 
     /** Returns all operations, for the OpenAPI description and for tests. */
-    List<Operation> table() {
+    List<ApiOperation> table() {
         return table;
     }
 
-    /** Executes the requested operation. @throws RefusedException if the request is invalid or unauthorized, or the platform does not respond */
-    public Reply answer(Request request) throws RefusedException {
+    /** Executes the requested operation. @throws HttpStatusException if the request is invalid or unauthorized, or the platform does not respond */
+    public Reply handle(Request request) throws HttpStatusException {
         List<String> segments = request.segments();
-        List<String> below = segments.subList(Math.min(2, segments.size()), segments.size());
-        Operation operation = find(request.method(), below);
+        List<String> relativePath = segments.subList(Math.min(2, segments.size()), segments.size());
+        ApiOperation operation = find(request.method(), relativePath);
         try {
-            Call call = admitted(operation, request, below);
-            return trail.follow(operation, call);
-        } catch (IOException unanswered) {
-            throw new RefusedException(
-                    RefusedException.UNAVAILABLE,
-                    Optional.ofNullable(unanswered.getMessage())
+            ApiCall call = authorizedCall(operation, request, relativePath);
+            return auditor.execute(operation, call);
+        } catch (IOException unavailable) {
+            throw new HttpStatusException(
+                    HttpStatusException.UNAVAILABLE,
+                    Optional.ofNullable(unavailable.getMessage())
                             .orElse("The platform does not respond."),
                     "Try again, or run aplomb doctor to diagnose the problem.");
         }
     }
 
     /** Records a rejected cross-site request in the audit log. */
-    public void foreign(Request request, RefusedException refused) {
+    public void auditCrossSite(Request request, HttpStatusException refused) {
         try {
-            trail.foreign(request, refused);
+            auditor.auditCrossSite(request, refused);
         } catch (IOException full) {
             LOG.warn("The audit log cannot be written.", full);
         }
     }
 
     /** Authenticates and authorizes the caller, and only then reads the request body. */
-    private Call admitted(Operation operation, Request request, List<String> segments)
-            throws IOException, RefusedException {
+    private ApiCall authorizedCall(ApiOperation operation, Request request, List<String> segments)
+            throws IOException, HttpStatusException {
         Optional<Caller> caller = Optional.empty();
         try {
-            caller = door.caller(request);
-            admit(operation, caller);
+            caller = authenticator.caller(request);
+            authorize(operation, caller);
             return call(operation, request, caller, segments);
-        } catch (RefusedException refused) {
-            throw trail.refused(operation, request, caller, refused);
+        } catch (HttpStatusException refused) {
+            throw auditor.auditRefusal(operation, request, caller, refused);
         }
     }
 
-    private Operation find(String method, List<String> segments) throws RefusedException {
+    private ApiOperation find(String method, List<String> segments) throws HttpStatusException {
         String wanted = method.equals("HEAD") ? "GET" : method;
         List<String> others = new ArrayList<>();
-        Optional<Operation> found = Optional.empty();
-        for (Operation operation : table) {
+        Optional<ApiOperation> found = Optional.empty();
+        for (ApiOperation operation : table) {
             if (!matches(operation.segments(), segments)) {
                 continue;
             }
@@ -102,14 +102,14 @@ public final class Api {
             return found.get();
         }
         if (others.isEmpty()) {
-            throw new RefusedException(
-                    RefusedException.NOT_FOUND,
+            throw new HttpStatusException(
+                    HttpStatusException.NOT_FOUND,
                     "The API has no /" + String.join("/", segments) + ".",
                     "The API is described at " + BASE + "/openapi.json.");
         }
         String allowed = String.join(", ", others);
-        throw new RefusedException(
-                RefusedException.METHOD_NOT_ALLOWED,
+        throw new HttpStatusException(
+                HttpStatusException.METHOD_NOT_ALLOWED,
                 method + " is not allowed here.",
                 "Allowed methods: " + allowed + ".",
                 Map.of("Allow", allowed));
@@ -121,52 +121,52 @@ public final class Api {
         }
         for (int i = 0; i < template.size(); i++) {
             String piece = template.get(i);
-            if (!Operation.isName(piece) && !piece.equals(segments.get(i))) {
+            if (!ApiOperation.isPlaceholder(piece) && !piece.equals(segments.get(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static void admit(Operation operation, Optional<Caller> caller)
-            throws RefusedException {
+    private static void authorize(ApiOperation operation, Optional<Caller> caller)
+            throws HttpStatusException {
         if (operation.role().isEmpty()) {
             return;
         }
         Role needed = operation.role().get();
         if (caller.isEmpty()) {
-            throw Door.closed();
+            throw Authenticator.missingCredentials();
         }
         if (!caller.get().role().covers(needed)) {
-            throw new RefusedException(
-                    RefusedException.FORBIDDEN,
+            throw new HttpStatusException(
+                    HttpStatusException.FORBIDDEN,
                     "This needs the role "
-                            + needed.word()
+                            + needed.label()
                             + "; "
                             + caller.get().name()
                             + " has "
-                            + caller.get().role().word()
+                            + caller.get().role().label()
                             + ".",
                     "");
         }
     }
 
-    private static Call call(
-            Operation operation, Request request, Optional<Caller> caller, List<String> segments)
-            throws RefusedException {
+    private static ApiCall call(
+            ApiOperation operation, Request request, Optional<Caller> caller, List<String> segments)
+            throws HttpStatusException {
         Map<String, String> names = new LinkedHashMap<>();
         List<String> template = operation.segments();
         for (int i = 0; i < template.size(); i++) {
             String piece = template.get(i);
-            if (Operation.isName(piece)) {
+            if (ApiOperation.isPlaceholder(piece)) {
                 names.put(piece.substring(1, piece.length() - 1), segments.get(i));
             }
         }
-        int maxBytes = operation.role().isPresent() ? MAX_BODY_BYTES : MAX_STRANGERS_BODY_BYTES;
+        int maxBytes = operation.role().isPresent() ? MAX_BODY_BYTES : MAX_ANONYMOUS_BODY_BYTES;
         Record body =
                 operation.body().isPresent()
                         ? BodyReader.read(request.body(maxBytes), operation.body().get())
                         : null;
-        return new Call(request, caller, names, request.parameters(), body);
+        return new ApiCall(request, caller, names, request.parameters(), body);
     }
 }

@@ -11,7 +11,7 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.aplomb.base.Suggestions;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.http.HttpStatusException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.ParameterizedType;
@@ -32,15 +32,15 @@ final class BodyReader {
     private BodyReader() {}
 
     /** Parses a body. An empty body counts as an empty object. */
-    static Record read(byte[] octets, Class<? extends Record> type) throws RefusedException {
-        String text = text(octets);
+    static Record read(byte[] bytes, Class<? extends Record> type) throws HttpStatusException {
+        String text = text(bytes);
         JsonObject object = text.isBlank() ? new JsonObject() : object(text);
         RecordComponent[] components = type.getRecordComponents();
         List<String> names = Arrays.stream(components).map(RecordComponent::getName).toList();
         for (String name : object.keySet()) {
             if (!names.contains(name)) {
-                throw new RefusedException(
-                        RefusedException.BAD_REQUEST,
+                throw new HttpStatusException(
+                        HttpStatusException.BAD_REQUEST,
                         "Unknown field '" + name + "'.",
                         Suggestions.advice(name, names));
             }
@@ -50,19 +50,19 @@ final class BodyReader {
             String name = components[i].getName();
             values[i] = value(name, object.get(name), components[i].getGenericType());
         }
-        return make(type, components, values);
+        return instantiate(type, components, values);
     }
 
-    private static String text(byte[] octets) throws RefusedException {
+    private static String text(byte[] bytes) throws HttpStatusException {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
-        } catch (CharacterCodingException otherwise) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "The request is not valid UTF-8.", "");
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException malformed) {
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST, "The request is not valid UTF-8.", "");
         }
     }
 
-    private static JsonObject object(String text) throws RefusedException {
+    private static JsonObject object(String text) throws HttpStatusException {
         try (JsonReader reader = new JsonReader(new StringReader(text))) {
             reader.setStrictness(Strictness.STRICT);
             JsonElement element = JsonParser.parseReader(reader);
@@ -70,13 +70,13 @@ final class BodyReader {
                 return object;
             }
         } catch (IOException | JsonParseException malformed) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST,
                     "The request is not JSON: " + firstLine(malformed.getMessage()),
                     "");
         }
-        throw new RefusedException(
-                RefusedException.BAD_REQUEST, "The request must be one JSON object.", "");
+        throw new HttpStatusException(
+                HttpStatusException.BAD_REQUEST, "The request must be one JSON object.", "");
     }
 
     private static String firstLine(@Nullable String message) {
@@ -84,72 +84,72 @@ final class BodyReader {
     }
 
     private static Object value(String name, @Nullable JsonElement json, Type type)
-            throws RefusedException {
-        boolean there = json != null && !json.isJsonNull();
+            throws HttpStatusException {
+        boolean present = json != null && !json.isJsonNull();
         if (type instanceof ParameterizedType generic) {
             if (generic.getRawType() == Optional.class) {
-                return there
+                return present
                         ? Optional.of(value(name, json, generic.getActualTypeArguments()[0]))
                         : Optional.empty();
             }
-            return there ? texts(name, json) : List.of();
+            return present ? strings(name, json) : List.of();
         }
-        if (!there) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "'" + name + "' is missing.", "");
+        if (!present) {
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST, "'" + name + "' is missing.", "");
         }
         if (type == int.class) {
             return number(name, json);
         }
         String text = string(name, json);
         if (type == Role.class) {
-            return Role.of(text).orElseThrow(() -> wrong(name, "viewer, operator or admin"));
+            return Role.of(text).orElseThrow(() -> typeError(name, "viewer, operator or admin"));
         }
         return text;
     }
 
-    private static List<String> texts(String name, @Nullable JsonElement json)
-            throws RefusedException {
+    private static List<String> strings(String name, @Nullable JsonElement json)
+            throws HttpStatusException {
         if (!(json instanceof JsonArray array)) {
-            throw wrong(name, "an array of strings");
+            throw typeError(name, "an array of strings");
         }
-        List<String> texts = new ArrayList<>(array.size());
+        List<String> strings = new ArrayList<>(array.size());
         for (JsonElement element : array) {
-            texts.add(string(name, element));
+            strings.add(string(name, element));
         }
-        return texts;
+        return strings;
     }
 
-    private static String string(String name, @Nullable JsonElement json) throws RefusedException {
+    private static String string(String name, @Nullable JsonElement json) throws HttpStatusException {
         if (!(json instanceof JsonPrimitive primitive) || !primitive.isString()) {
-            throw wrong(name, "a string");
+            throw typeError(name, "a string");
         }
         String text = primitive.getAsString();
         // JSON can express an unpaired surrogate, which UTF-8 cannot encode (RFC 8259, section
         // 8.2).
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw wrong(name, "valid Unicode");
+            throw typeError(name, "valid Unicode");
         }
         return text;
     }
 
-    private static int number(String name, @Nullable JsonElement json) throws RefusedException {
+    private static int number(String name, @Nullable JsonElement json) throws HttpStatusException {
         if (json instanceof JsonPrimitive primitive && primitive.isNumber()) {
             try {
                 return primitive.getAsBigDecimal().intValueExact();
             } catch (ArithmeticException | NumberFormatException fraction) {
-                throw wrong(name, "a whole number");
+                throw typeError(name, "a whole number");
             }
         }
-        throw wrong(name, "a whole number");
+        throw typeError(name, "a whole number");
     }
 
-    private static RefusedException wrong(String name, String wanted) {
-        return new RefusedException(
-                RefusedException.BAD_REQUEST, "'" + name + "' must be " + wanted + ".", "");
+    private static HttpStatusException typeError(String name, String expected) {
+        return new HttpStatusException(
+                HttpStatusException.BAD_REQUEST, "'" + name + "' must be " + expected + ".", "");
     }
 
-    private static Record make(
+    private static Record instantiate(
             Class<? extends Record> type, RecordComponent[] components, Object[] values) {
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class[]::new);

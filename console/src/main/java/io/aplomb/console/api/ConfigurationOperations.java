@@ -1,17 +1,17 @@
 package io.aplomb.console.api;
 
 import com.google.gson.reflect.TypeToken;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.api.Operation.Kind;
-import io.aplomb.console.api.Operation.Method;
-import io.aplomb.console.api.Operation.Note;
-import io.aplomb.console.api.Operation.Query;
+import io.aplomb.console.api.ApiOperation.Kind;
+import io.aplomb.console.api.ApiOperation.Method;
+import io.aplomb.console.api.ApiOperation.AuditMode;
+import io.aplomb.console.api.ApiOperation.Query;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ConfigurationOperations {
 
     private final Platform platform;
 
-    ConfigurationOperations(Services services) {
+    ConfigurationOperations(ApiServices services) {
         this.platform = services.platform();
     }
 
@@ -33,20 +33,20 @@ final class ConfigurationOperations {
     record Text(String text) {}
 
     /** A request to apply a configuration. @param seen the version that the user edited @param alsoOn further machines that have a configuration of this name */
-    record Change(String text, int seen, String why, List<String> alsoOn) {}
+    record ApplyRequest(String text, int seen, String why, List<String> alsoOn) {}
 
     /** A request to apply the text of an earlier version. */
-    record Return(int version, int seen, String why, List<String> alsoOn) {}
+    record RollbackRequest(int version, int seen, String why, List<String> alsoOn) {}
 
-    void addTo(Operations table) {
+    void addTo(RoutingTable table) {
         table.get(
                 "/configurations",
                 Role.VIEWER,
                 "Lists the active configurations of all machines.",
                 listOf(Document.class),
-                _ -> Json.reply(platform.documents()));
+                _ -> JsonResponses.reply(platform.documents()));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.GET,
                         DOCUMENT,
                         Optional.of(Role.OPERATOR),
@@ -59,53 +59,53 @@ final class ConfigurationOperations {
                                         "version number; the active version by default")),
                         Optional.empty(),
                         Text.class,
-                        Note.AFTER,
+                        AuditMode.AFTER,
                         this::text));
         table.get(
                 DOCUMENT + "/versions",
                 Role.VIEWER,
                 "Returns the history of a configuration, newest first.",
                 listOf(Version.class),
-                call -> Json.reply(platform.versions(document(call))));
+                call -> JsonResponses.reply(platform.versions(document(call))));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.POST,
                         DOCUMENT + "/check",
                         Optional.of(Role.OPERATOR),
                         "Validates a text without applying it.",
                         List.of(),
                         Optional.of(Text.class),
-                        Outcome.class,
-                        Note.NEVER,
+                        ActionOutcome.class,
+                        AuditMode.NEVER,
                         call ->
-                                Json.outcome(
+                                JsonResponses.outcome(
                                         platform.check(
                                                 document(call), call.body(Text.class).text()))));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.PUT,
                         DOCUMENT,
                         Optional.of(Role.ADMIN),
                         "Applies a text to all named machines, or to none.",
                         List.of(),
-                        Optional.of(Change.class),
-                        Outcome.class,
-                        Note.BEFORE,
+                        Optional.of(ApplyRequest.class),
+                        ActionOutcome.class,
+                        AuditMode.BEFORE,
                         this::apply));
         table.add(
-                new Operation(
+                new ApiOperation(
                         Method.POST,
                         DOCUMENT + "/roll-back",
                         Optional.of(Role.ADMIN),
                         "Rolls back to an earlier version.",
                         List.of(),
-                        Optional.of(Return.class),
-                        Outcome.class,
-                        Note.BEFORE,
+                        Optional.of(RollbackRequest.class),
+                        ActionOutcome.class,
+                        AuditMode.BEFORE,
                         this::rollBack));
     }
 
-    private Reply text(Call call) throws IOException, RefusedException {
+    private Reply text(ApiCall call) throws IOException, HttpStatusException {
         DocumentName document = document(call);
         Optional<Integer> version = Optional.empty();
         if (call.queries().containsKey("version")) {
@@ -113,32 +113,32 @@ final class ConfigurationOperations {
             checkVersion(document, number);
             version = Optional.of(number);
         }
-        return Json.reply(new Text(platform.text(document, version)));
+        return JsonResponses.reply(new Text(platform.text(document, version)));
     }
 
-    private Reply apply(Call call) throws IOException, RefusedException {
-        Change change = call.body(Change.class);
+    private Reply apply(ApiCall call) throws IOException, HttpStatusException {
+        ApplyRequest change = call.body(ApplyRequest.class);
         List<DocumentName> documents = documents(call, change.alsoOn());
-        return Json.outcome(
+        return JsonResponses.outcome(
                 platform.apply(
                         documents, change.seen(), change.text(), call.author(), change.why()));
     }
 
-    private Reply rollBack(Call call) throws IOException, RefusedException {
-        Return wanted = call.body(Return.class);
-        List<DocumentName> documents = documents(call, wanted.alsoOn());
-        checkVersion(documents.getFirst(), wanted.version());
-        String text = platform.text(documents.getFirst(), Optional.of(wanted.version()));
-        return Json.outcome(
-                platform.apply(documents, wanted.seen(), text, call.author(), wanted.why()));
+    private Reply rollBack(ApiCall call) throws IOException, HttpStatusException {
+        RollbackRequest rollback = call.body(RollbackRequest.class);
+        List<DocumentName> documents = documents(call, rollback.alsoOn());
+        checkVersion(documents.getFirst(), rollback.version());
+        String text = platform.text(documents.getFirst(), Optional.of(rollback.version()));
+        return JsonResponses.outcome(
+                platform.apply(documents, rollback.seen(), text, call.author(), rollback.why()));
     }
 
     private void checkVersion(DocumentName document, int number)
-            throws IOException, RefusedException {
+            throws IOException, HttpStatusException {
         List<Version> versions = platform.versions(document);
         if (versions.stream().noneMatch(version -> version.number() == number)) {
-            throw new RefusedException(
-                    RefusedException.NOT_FOUND,
+            throw new HttpStatusException(
+                    HttpStatusException.NOT_FOUND,
                     document.name()
                             + " on "
                             + document.machine()
@@ -151,23 +151,23 @@ final class ConfigurationOperations {
         }
     }
 
-    private DocumentName document(Call call) throws IOException, RefusedException {
+    private DocumentName document(ApiCall call) throws IOException, HttpStatusException {
         return documents(call, List.of()).getFirst();
     }
 
     /** Returns the target documents, starting with the one named in the path. */
-    private List<DocumentName> documents(Call call, List<String> alsoOn)
-            throws IOException, RefusedException {
+    private List<DocumentName> documents(ApiCall call, List<String> alsoOn)
+            throws IOException, HttpStatusException {
         List<DocumentName> known = platform.documents().stream().map(Document::name).toList();
         List<String> machines = new ArrayList<>(List.of(call.name("machine")));
         machines.addAll(alsoOn);
         List<DocumentName> documents = new ArrayList<>();
         for (String machine : machines) {
-            Names.check(
+            NameValidator.check(
                     "machine with configurations",
                     machine,
                     known.stream().map(DocumentName::machine));
-            Names.check(
+            NameValidator.check(
                     "configuration on " + machine,
                     call.name("name"),
                     known.stream()

@@ -4,10 +4,10 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.api.Operation.Kind;
-import io.aplomb.console.api.Operation.Query;
+import io.aplomb.console.api.ApiOperation.Kind;
+import io.aplomb.console.api.ApiOperation.Query;
 import io.aplomb.console.http.Reply;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -24,13 +24,13 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    static JsonObject of(List<Operation> table) {
+    static JsonObject of(List<ApiOperation> table) {
         return new OpenApi().describe(table);
     }
 
-    private JsonObject describe(List<Operation> table) {
+    private JsonObject describe(List<ApiOperation> table) {
         JsonObject paths = new JsonObject();
-        for (Operation operation : table) {
+        for (ApiOperation operation : table) {
             JsonObject path = paths.getAsJsonObject(operation.path());
             if (path == null) {
                 path = new JsonObject();
@@ -60,7 +60,7 @@ final class OpenApi {
         return all;
     }
 
-    private JsonObject operation(Operation operation) {
+    private JsonObject operation(ApiOperation operation) {
         JsonObject json = new JsonObject();
         json.addProperty("operationId", identifier(operation));
         json.addProperty("summary", operation.summary());
@@ -69,7 +69,7 @@ final class OpenApi {
                 .ifPresent(
                         role ->
                                 json.addProperty(
-                                        DESCRIPTION, "Needs the role " + role.word() + "."));
+                                        DESCRIPTION, "Needs the role " + role.label() + "."));
         json.add("tags", array(new JsonPrimitive(operation.segments().getFirst())));
         JsonArray parameters = parameters(operation);
         if (!parameters.isEmpty()) {
@@ -89,20 +89,20 @@ final class OpenApi {
     }
 
     /** Returns the operation ID, such as {@code postNodesNodeStandby}. */
-    private static String identifier(Operation operation) {
-        StringBuilder word = new StringBuilder(operation.method().name().toLowerCase(Locale.ROOT));
+    private static String identifier(ApiOperation operation) {
+        StringBuilder id = new StringBuilder(operation.method().name().toLowerCase(Locale.ROOT));
         for (String segment : operation.path().split("[^A-Za-z0-9]+", -1)) {
             if (!segment.isEmpty()) {
-                word.append(Character.toUpperCase(segment.charAt(0))).append(segment.substring(1));
+                id.append(Character.toUpperCase(segment.charAt(0))).append(segment.substring(1));
             }
         }
-        return word.toString();
+        return id.toString();
     }
 
-    private static JsonArray parameters(Operation operation) {
+    private static JsonArray parameters(ApiOperation operation) {
         JsonArray parameters = new JsonArray();
         for (String segment : operation.segments()) {
-            if (Operation.isName(segment)) {
+            if (ApiOperation.isPlaceholder(segment)) {
                 JsonObject parameter = new JsonObject();
                 parameter.addProperty("name", segment.substring(1, segment.length() - 1));
                 parameter.addProperty("in", "path");
@@ -129,21 +129,21 @@ final class OpenApi {
         return parameters;
     }
 
-    private JsonObject responses(Operation operation) {
+    private JsonObject responses(ApiOperation operation) {
         JsonObject responses = new JsonObject();
-        Type type = operation.answer();
+        Type type = operation.responseType();
         JsonObject done =
                 type == Reply.Stream.class
                         ? content("text/event-stream", Schemas.simple("string"))
                         : content(JSON, schemas.of(type));
         responses.add("200", response("Success.", done));
-        if (type == Outcome.class) {
+        if (type == ActionOutcome.class) {
             responses.add(
                     "409", response("The action was not performed; the body gives the reason.", content(JSON, schemas.of(type))));
         }
         responses.add(
                 "default",
-                response("An error, with advice.", content(JSON, schemas.of(Json.Fault.class))));
+                response("An error, with advice.", content(JSON, schemas.of(JsonResponses.ErrorBody.class))));
         return responses;
     }
 
@@ -162,12 +162,12 @@ final class OpenApi {
         return content;
     }
 
-    private static JsonArray security(Operation operation) {
+    private static JsonArray security(ApiOperation operation) {
         if (operation.role().isEmpty()) {
             return new JsonArray();
         }
         JsonArray roles = new JsonArray();
-        operation.role().map(Role::word).ifPresent(roles::add);
+        operation.role().map(Role::label).ifPresent(roles::add);
         JsonObject token = new JsonObject();
         token.add("token", roles);
         JsonObject session = new JsonObject();

@@ -2,11 +2,11 @@ package io.aplomb.console.api;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.access.Role;
-import io.aplomb.console.api.Operation.Kind;
-import io.aplomb.console.api.Operation.Query;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.api.ApiOperation.Kind;
+import io.aplomb.console.api.ApiOperation.Query;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
 import io.aplomb.console.live.Plots;
 import java.io.IOException;
@@ -24,22 +24,22 @@ final class PlatformOperations {
     /** Enough for interactive reading; use the machine's own tools for more. */
     private static final int MAX_LINES = 5_000;
 
-    private final Services services;
+    private final ApiServices services;
 
-    PlatformOperations(Services services) {
+    PlatformOperations(ApiServices services) {
         this.services = services;
     }
 
     /** Log lines, oldest first. */
     record Lines(List<String> lines) {}
 
-    void addTo(Operations table) {
+    void addTo(RoutingTable table) {
         table.get(
                 "/platform",
                 Role.VIEWER,
                 "Returns the status of all machines, proxies and cluster resources.",
-                Picture.class,
-                _ -> Json.reply(services.live().picture()));
+                PlatformSnapshot.class,
+                _ -> JsonResponses.reply(services.live().snapshot()));
         table.get(
                 "/events",
                 Role.VIEWER,
@@ -53,7 +53,7 @@ final class PlatformOperations {
                 List.of(new Query("seconds", Kind.NUMBER, "3600", "period up to now")),
                 Plots.class,
                 call ->
-                        Json.reply(
+                        JsonResponses.reply(
                                 services.live()
                                         .statistics()
                                         .plots(call.number("seconds", HOUR_S, HOUR_S))));
@@ -63,20 +63,20 @@ final class PlatformOperations {
                 "Returns the incidents, newest first, with the duration of each phase.",
                 List.of(new Query("since", Kind.TIME, "24h", "period up to now")),
                 JsonArray.class,
-                call -> Json.text(services.platform().incidents(call.time("since", DAY))));
+                call -> JsonResponses.text(services.platform().incidents(call.time("since", DAY))));
         table.get(
                 "/availability",
                 Role.VIEWER,
                 "Returns the measured availability of every monitored service.",
                 List.of(new Query("since", Kind.TIME, "30d", "period up to now")),
                 JsonObject.class,
-                call -> Json.text(services.platform().availability(call.time("since", MONTH))));
+                call -> JsonResponses.text(services.platform().availability(call.time("since", MONTH))));
         table.get(
                 "/findings",
                 Role.VIEWER,
                 "Returns the findings of aplomb doctor for every machine.",
                 JsonArray.class,
-                _ -> Json.text(services.platform().findings()));
+                _ -> JsonResponses.text(services.platform().findings()));
         table.get(
                 "/logs/{machine}",
                 Role.OPERATOR,
@@ -87,15 +87,15 @@ final class PlatformOperations {
     }
 
     /** Opens an event stream, which ends when the caller logs out or the token is removed. */
-    private Reply events(Call call) {
+    private Reply events(ApiCall call) {
         return services.live().stream(
-                () -> services.door().stillKnows(call.request()), call.request().takesGzip());
+                () -> services.authenticator().isStillAuthenticated(call.request()), call.request().acceptsGzip());
     }
 
-    private Reply log(Call call) throws IOException, RefusedException {
+    private Reply log(ApiCall call) throws IOException, HttpStatusException {
         String machine = call.name("machine");
-        new Names(services.live().picture()).machine(machine);
-        return Json.reply(
+        new NameValidator(services.live().snapshot()).machine(machine);
+        return JsonResponses.reply(
                 new Lines(
                         services.platform().log(machine, call.number("lines", LINES, MAX_LINES))));
     }

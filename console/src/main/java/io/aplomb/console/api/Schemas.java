@@ -38,9 +38,9 @@ final class Schemas {
             return array(simple("integer"));
         }
         if (type == float[].class) {
-            JsonObject figure = new JsonObject();
-            figure.add(TYPE, words("number", "null"));
-            return array(figure);
+            JsonObject item = new JsonObject();
+            item.add(TYPE, strings("number", "null"));
+            return array(item);
         }
         if (type == JsonArray.class) {
             return array(simple("object"));
@@ -79,7 +79,7 @@ final class Schemas {
         JsonObject schema = simple("string");
         JsonArray names = new JsonArray();
         for (Object constant : type.getEnumConstants()) {
-            names.add(constant instanceof Role role ? role.word() : constant.toString());
+            names.add(constant instanceof Role role ? role.label() : constant.toString());
         }
         schema.add("enum", names);
         return schema;
@@ -120,9 +120,9 @@ final class Schemas {
         return schema;
     }
 
-    private static JsonArray words(String... words) {
+    private static JsonArray strings(String... strings) {
         JsonArray array = new JsonArray();
-        List.of(words).forEach(array::add);
+        List.of(strings).forEach(array::add);
         return array;
     }
 }

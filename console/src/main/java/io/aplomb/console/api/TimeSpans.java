@@ -1,6 +1,6 @@
 package io.aplomb.console.api;
 
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.http.HttpStatusException;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,11 +19,11 @@ final class TimeSpans {
     private TimeSpans() {}
 
     /** Parses a time span, capped at about ten years. @param name the parameter name for the error message */
-    static Duration read(String name, String text) throws RefusedException {
+    static Duration read(String name, String text) throws HttpStatusException {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST,
                     name + " must be a time such as 90s, 15m, 24h or 30d, not '" + text + "'.",
                     "");
         }

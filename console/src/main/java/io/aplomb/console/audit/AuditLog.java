@@ -34,37 +34,37 @@ public final class AuditLog {
 
     private static final int IDS_PER_MS = 1_000;
 
-    private final Path folder;
+    private final Path directory;
     private final int fileBytes;
     private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 
     /** Random per process, so that entries written by two processes in the same millisecond are unlikely to share an ID. */
-    private final int firstOfMs = ThreadLocalRandom.current().nextInt(IDS_PER_MS);
+    private final int idOffset = ThreadLocalRandom.current().nextInt(IDS_PER_MS);
 
     private long lastId;
 
-    /** The author of an action; see {@link Deed} for the components. */
+    /** The author of an action; see {@link AuditEntry} for the components. */
     public record Author(String name, String role, String from) {}
 
     /** Opens or creates the log in an existing directory. */
-    public AuditLog(Path folder) throws IOException {
-        this(folder, FILE_BYTES);
+    public AuditLog(Path directory) throws IOException {
+        this(directory, FILE_BYTES);
     }
 
     /** Opens the log with a custom rotation size. */
-    AuditLog(Path folder, int fileBytes) throws IOException {
-        this.folder = folder;
+    AuditLog(Path directory, int fileBytes) throws IOException {
+        this.directory = directory;
         this.fileBytes = fileBytes;
-        PrivateFiles.present(file(0)); // Fail early if the log cannot be created.
+        PrivateFiles.ensureFile(file(0)); // Fail early if the log cannot be created.
     }
 
     /** Returns the end of the last complete line; a power failure may have left a partial one. */
     private static long end(FileChannel channel) throws IOException {
-        ByteBuffer octet = ByteBuffer.allocate(1);
+        ByteBuffer b = ByteBuffer.allocate(1);
         long end = channel.size();
         while (end > 0) {
-            octet.clear();
-            if (channel.read(octet, end - 1) == 1 && octet.get(0) == '\n') {
+            b.clear();
+            if (channel.read(b, end - 1) == 1 && b.get(0) == '\n') {
                 break;
             }
             end--;
@@ -73,36 +73,36 @@ public final class AuditLog {
     }
 
     /** Records that an action is about to start. The caller must not perform it if this method throws. */
-    public Deed begin(Author author, long atMs, String what) throws IOException {
-        return note(author, atMs, what, Deed.BEGUN);
+    public AuditEntry begin(Author author, long atMs, String what) throws IOException {
+        return record(author, atMs, what, AuditEntry.BEGUN);
     }
 
     /** Records an action together with its outcome. */
-    public synchronized Deed note(Author author, long atMs, String what, String outcome)
+    public synchronized AuditEntry record(Author author, long atMs, String what, String outcome)
             throws IOException {
-        lastId = Math.max(lastId + 1, atMs * IDS_PER_MS + firstOfMs);
-        Deed deed =
-                new Deed(
+        lastId = Math.max(lastId + 1, atMs * IDS_PER_MS + idOffset);
+        AuditEntry entry =
+                new AuditEntry(
                         lastId,
                         atMs,
                         author.name(),
                         author.role(),
                         author.from(),
-                        shortened(what),
-                        shortened(outcome));
-        write(deed);
-        return deed;
+                        truncated(what),
+                        truncated(outcome));
+        write(entry);
+        return entry;
     }
 
     /** Records the outcome of an action. */
-    public synchronized void end(Deed deed, String outcome) throws IOException {
-        write(deed.ended(shortened(outcome)));
+    public synchronized void end(AuditEntry entry, String outcome) throws IOException {
+        write(entry.ended(truncated(outcome)));
     }
 
     /** Returns the latest entries, newest first, each with its latest outcome. */
-    public synchronized List<Deed> newest(int count) throws IOException {
-        Map<Long, Deed> deeds = new LinkedHashMap<>();
-        for (int number = 0; number <= KEPT_FILES && deeds.size() < count; number++) {
+    public synchronized List<AuditEntry> newest(int count) throws IOException {
+        Map<Long, AuditEntry> entries = new LinkedHashMap<>();
+        for (int number = 0; number <= KEPT_FILES && entries.size() < count; number++) {
             Path file = file(number);
             if (!Files.exists(file)) {
                 break;
@@ -111,34 +111,34 @@ public final class AuditLog {
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             List<String> lines = text.lines().toList();
             for (String line : lines.reversed()) {
-                Deed deed = read(line);
-                if (deed != null && deeds.size() < count) {
+                AuditEntry entry = read(line);
+                if (entry != null && entries.size() < count) {
                     // In reverse order, the final line is seen first.
-                    deeds.putIfAbsent(deed.id(), deed);
+                    entries.putIfAbsent(entry.id(), entry);
                 }
             }
         }
-        List<Deed> sorted = new ArrayList<>(deeds.values());
+        List<AuditEntry> sorted = new ArrayList<>(entries.values());
         sorted.sort((one, other) -> Long.compare(other.id(), one.id()));
         return sorted;
     }
 
     /** Parses a line. Returns null if a power failure truncated it. */
-    private @Nullable Deed read(String line) {
+    private @Nullable AuditEntry read(String line) {
         try {
-            return gson.fromJson(line, Deed.class);
+            return gson.fromJson(line, AuditEntry.class);
         } catch (JsonParseException broken) {
             return null;
         }
     }
 
-    private void write(Deed deed) throws IOException {
-        ByteBuffer line = StandardCharsets.UTF_8.encode(gson.toJson(deed) + "\n");
-        try (FileChannel _ = PrivateFiles.lock(folder.resolve(LOCK_FILE))) {
+    private void write(AuditEntry entry) throws IOException {
+        ByteBuffer line = StandardCharsets.UTF_8.encode(gson.toJson(entry) + "\n");
+        try (FileChannel _ = PrivateFiles.lock(directory.resolve(LOCK_FILE))) {
             if (Files.exists(file(0)) && Files.size(file(0)) + line.remaining() > fileBytes) {
-                turn();
+                rotate();
             }
-            Path file = PrivateFiles.present(file(0));
+            Path file = PrivateFiles.ensureFile(file(0));
             try (FileChannel log =
                     FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 append(log, line);
@@ -156,7 +156,7 @@ public final class AuditLog {
         log.force(false);
     }
 
-    private void turn() throws IOException {
+    private void rotate() throws IOException {
         for (int number = KEPT_FILES - 1; number >= 0; number--) {
             if (Files.exists(file(number))) {
                 Files.move(file(number), file(number + 1), StandardCopyOption.REPLACE_EXISTING);
@@ -165,10 +165,10 @@ public final class AuditLog {
     }
 
     private Path file(int number) {
-        return folder.resolve(number == 0 ? FILE : FILE + "." + number);
+        return directory.resolve(number == 0 ? FILE : FILE + "." + number);
     }
 
-    private static String shortened(String text) {
+    private static String truncated(String text) {
         return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
     }
 }

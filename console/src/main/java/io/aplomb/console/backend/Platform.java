@@ -1,8 +1,8 @@
 package io.aplomb.console.backend;
 
 import io.aplomb.api.platform.Action;
-import io.aplomb.api.platform.Outcome;
-import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,10 +12,10 @@ import java.util.Optional;
 public interface Platform {
 
     /** Returns the current status. Machines that do not respond are included as unreachable. */
-    Picture picture() throws IOException;
+    PlatformSnapshot snapshot() throws IOException;
 
     /** Executes an operator action. @param author the user name to record in the history */
-    Outcome act(Action action, String author) throws IOException;
+    ActionOutcome act(Action action, String author) throws IOException;
 
     /** Returns the incidents of the given period up to now, newest first, as a JSON array in the format of {@code aplomb timeline --json}. */
     String incidents(Duration since) throws IOException;
@@ -36,10 +36,10 @@ public interface Platform {
     List<Version> versions(DocumentName document) throws IOException;
 
     /** Validates a text for the given configuration without applying it. */
-    Outcome check(DocumentName document, String text) throws IOException;
+    ActionOutcome check(DocumentName document, String text) throws IOException;
 
-    /** Applies a text to all named configurations or to none: if one machine rejects it, the others are rolled back. @param seen the version that the user edited; nothing is applied if another version has become active @param why the user's reason for the change */
-    Outcome apply(List<DocumentName> documents, int seen, String text, String author, String why)
+    /** Applies a text to all named configurations or to none: if one machine rejects it, the others are rolled back. @param baseVersion the version that the user edited; nothing is applied if another version has become active @param why the user's reason for the change */
+    ActionOutcome apply(List<DocumentName> documents, int baseVersion, String text, String author, String why)
             throws IOException;
 
     /** Returns the latest log lines of a machine's processes, oldest first. */

@@ -18,33 +18,33 @@ public final class Gzip {
     private Gzip() {}
 
     /** Compresses a complete body. */
-    public static byte[] whole(byte[] plain) {
-        var octets = new ByteArrayOutputStream();
-        try (var gzip = new GZIPOutputStream(octets)) {
+    public static byte[] compress(byte[] plain) {
+        var bytes = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(bytes)) {
             gzip.write(plain);
         } catch (IOException impossible) {
             throw new UncheckedIOException("in-memory streams do not fail", impossible);
         }
-        return octets.toByteArray();
+        return bytes.toByteArray();
     }
 
     /** Returns the header that starts a stream (RFC 1952, section 2.3), without file name or timestamp. */
-    public static byte[] head() {
+    public static byte[] header() {
         return new byte[] {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     }
 
     /** Compresses one chunk of a stream. The result has no back-references to earlier data and ends on a byte boundary (RFC 1951, section 3.2.4), so it can be compressed once and sent on every stream. */
-    public static byte[] piece(byte[] plain) {
+    public static byte[] compressChunk(byte[] plain) {
         try (Deflater deflater = new Deflater(LEVEL, true)) {
             deflater.setInput(plain);
-            var octets = new ByteArrayOutputStream();
+            var bytes = new ByteArrayOutputStream();
             byte[] step = new byte[STEP_BYTES];
             int size;
             do {
                 size = deflater.deflate(step, 0, step.length, Deflater.SYNC_FLUSH);
-                octets.write(step, 0, size);
+                bytes.write(step, 0, size);
             } while (size == step.length);
-            return octets.toByteArray();
+            return bytes.toByteArray();
         }
     }
 }

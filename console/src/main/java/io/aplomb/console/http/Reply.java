@@ -18,14 +18,14 @@ public sealed interface Reply {
 
     /** A response with a complete body, which callers must not modify. */
     @SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
-    record Whole(int status, Map<String, String> fields, byte[] body) implements Reply {
-        public Whole {
+    record Buffered(int status, Map<String, String> fields, byte[] body) implements Reply {
+        public Buffered {
             fields = Map.copyOf(fields);
         }
 
         @Override
         public Reply with(String name, String value) {
-            return new Whole(status, added(fields, name, value), body);
+            return new Buffered(status, added(fields, name, value), body);
         }
     }
 
@@ -52,14 +52,14 @@ public sealed interface Reply {
     @FunctionalInterface
     interface Source {
         /** Writes the stream. @throws IOException if the client has disconnected or is too slow */
-        void writeTo(Outlet outlet) throws IOException, InterruptedException;
+        void writeTo(Sink sink) throws IOException, InterruptedException;
     }
 
     /** The destination of a stream. */
     @FunctionalInterface
-    interface Outlet {
+    interface Sink {
         /** Writes and flushes the bytes, blocking if necessary. */
-        void send(byte[] octets) throws IOException;
+        void send(byte[] bytes) throws IOException;
     }
 
     private static Map<String, String> added(

@@ -35,7 +35,7 @@ public record Request(
     }
 
     /** Returns whether the client accepts gzip (RFC 9110, section 12.5.3). */
-    public boolean takesGzip() {
+    public boolean acceptsGzip() {
         for (String coding : field("Accept-Encoding").orElse("").split(",", -1)) {
             if (GZIP.matcher(coding.strip()).matches()) {
                 return true;
@@ -45,7 +45,7 @@ public record Request(
     }
 
     /** Returns the decoded path segments: {@code /a/b%2Fc} yields {@code a} and {@code b/c}. */
-    public List<String> segments() throws RefusedException {
+    public List<String> segments() throws HttpStatusException {
         String[] raw = path.substring(1).split("/", -1);
         String[] decoded = new String[raw.length];
         for (int i = 0; i < raw.length; i++) {
@@ -55,7 +55,7 @@ public record Request(
     }
 
     /** Returns the decoded query parameters. */
-    public Map<String, String> parameters() throws RefusedException {
+    public Map<String, String> parameters() throws HttpStatusException {
         Map<String, String> parameters = new LinkedHashMap<>();
         if (query.isEmpty()) {
             return parameters;
@@ -68,29 +68,29 @@ public record Request(
         return parameters;
     }
 
-    /** Reads the body. @throws RefusedException if it exceeds the limit or is truncated */
-    public byte[] body(int maxBytes) throws RefusedException {
+    /** Reads the body. @throws HttpStatusException if it exceeds the limit or is truncated */
+    public byte[] body(int maxBytes) throws HttpStatusException {
         try {
             byte[] body = content.readNBytes(maxBytes + 1);
             if (body.length > maxBytes) {
-                throw new RefusedException(
-                        RefusedException.TOO_LARGE,
+                throw new HttpStatusException(
+                        HttpStatusException.TOO_LARGE,
                         "The request is longer than " + maxBytes + " bytes.",
                         "");
             }
             return body;
-        } catch (IOException cut) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "The request body is truncated.", "");
+        } catch (IOException truncated) {
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST, "The request body is truncated.", "");
         }
     }
 
-    private static String decode(String text) throws RefusedException {
+    private static String decode(String text) throws HttpStatusException {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException malformed) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
+            throw new HttpStatusException(
+                    HttpStatusException.BAD_REQUEST,
                     "The URL has a percent sign without two hexadecimal digits.",
                     "Write %25 for a percent sign.");
         }

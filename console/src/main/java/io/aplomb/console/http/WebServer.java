@@ -46,7 +46,7 @@ public final class WebServer implements Closeable {
     private final HttpServer server;
 
     /** One permit per request in progress. Fair, so that shutdown can acquire all permits. */
-    private final Semaphore turns = new Semaphore(MAX_CONNECTIONS, true);
+    private final Semaphore permits = new Semaphore(MAX_CONNECTIONS, true);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final WriteDeadline deadline = new WriteDeadline(WRITE_LIMIT_MS);
@@ -57,7 +57,7 @@ public final class WebServer implements Closeable {
     @FunctionalInterface
     public interface Handler {
         /** Returns the response. Must not throw: errors are responses too. */
-        Reply answer(Request request);
+        Reply handle(Request request);
     }
 
     private WebServer(HttpServer server, boolean encrypted, Handler handler) {
@@ -103,18 +103,18 @@ public final class WebServer implements Closeable {
 
     private void serve(HttpExchange exchange) throws IOException {
         try {
-            turns.acquire();
+            permits.acquire();
         } catch (InterruptedException closed) {
             throw new IOException("the console is shutting down", closed);
         }
         try {
-            answer(exchange);
+            handle(exchange);
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         Request request =
                 new Request(
                         exchange.getRequestMethod(),
@@ -124,16 +124,16 @@ public final class WebServer implements Closeable {
                         exchange.getRemoteAddress().getAddress(),
                         encrypted,
                         exchange.getRequestBody());
-        Reply reply = handler.answer(request);
+        Reply reply = handler.handle(request);
         reply.fields().forEach(exchange.getResponseHeaders()::set);
         boolean head = exchange.getRequestMethod().equals("HEAD");
         switch (reply) {
-            case Reply.Whole whole -> deadline.run(() -> send(exchange, whole, head));
+            case Reply.Buffered whole -> deadline.run(() -> send(exchange, whole, head));
             case Reply.Stream stream -> stream(exchange, stream, head);
         }
     }
 
-    private static void send(HttpExchange exchange, Reply.Whole reply, boolean head)
+    private static void send(HttpExchange exchange, Reply.Buffered reply, boolean head)
             throws IOException {
         if (head) {
             exchange.getResponseHeaders()
@@ -155,7 +155,7 @@ public final class WebServer implements Closeable {
         }
         deadline.run(() -> exchange.sendResponseHeaders(reply.status(), CHUNKED));
         try {
-            reply.source().writeTo(octets -> deadline.run(() -> write(exchange, octets)));
+            reply.source().writeTo(bytes -> deadline.run(() -> write(exchange, bytes)));
             deadline.run(exchange::close);
         } catch (InterruptedException stopped) {
             // The exception makes the JDK's server close the connection without writing any more
@@ -167,8 +167,8 @@ public final class WebServer implements Closeable {
         }
     }
 
-    private static void write(HttpExchange exchange, byte[] octets) throws IOException {
-        exchange.getResponseBody().write(octets);
+    private static void write(HttpExchange exchange, byte[] bytes) throws IOException {
+        exchange.getResponseBody().write(bytes);
         exchange.getResponseBody().flush();
     }
 
@@ -176,12 +176,12 @@ public final class WebServer implements Closeable {
     @Override
     public void close() {
         try {
-            if (!turns.tryAcquire(MAX_CONNECTIONS, GRACE_S, TimeUnit.SECONDS)) {
+            if (!permits.tryAcquire(MAX_CONNECTIONS, GRACE_S, TimeUnit.SECONDS)) {
                 LOG.warn(
                         "The console is shutting down and abandons {} requests in progress.",
-                        MAX_CONNECTIONS - turns.availablePermits());
+                        MAX_CONNECTIONS - permits.availablePermits());
             }
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         var _ = threads.shutdownNow();

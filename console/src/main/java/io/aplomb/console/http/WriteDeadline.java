@@ -26,13 +26,13 @@ final class WriteDeadline implements Closeable {
 
     /** Runs the write on the calling thread. @throws IOException if it fails or times out */
     void run(Write write) throws IOException {
-        Guard guard = new Guard(Thread.currentThread());
-        var late = timer.schedule(guard::interrupt, limitMs, TimeUnit.MILLISECONDS);
+        Interrupter interrupter = new Interrupter(Thread.currentThread());
+        var timeoutTask = timer.schedule(interrupter::interrupt, limitMs, TimeUnit.MILLISECONDS);
         try {
             write.run();
         } finally {
-            guard.done();
-            late.cancel(false);
+            interrupter.done();
+            timeoutTask.cancel(false);
         }
     }
 
@@ -42,11 +42,11 @@ final class WriteDeadline implements Closeable {
     }
 
     /** Interrupts the thread only while the write is in progress. */
-    private static final class Guard {
+    private static final class Interrupter {
         private final Thread writer;
         private boolean done;
 
-        Guard(Thread writer) {
+        Interrupter(Thread writer) {
             this.writer = writer;
         }
 

@@ -44,7 +44,7 @@ public final class JsonPatch {
         } else if (before instanceof JsonArray old && after instanceof JsonArray fresh) {
             compareArrays(path, old, fresh);
         } else if (!before.equals(after)) {
-            note("replace", path, after);
+            addOperation("replace", path, after);
         }
         if (operations.size() > first + 1) {
             shorten(path, after, first, charsBefore);
@@ -61,51 +61,51 @@ public final class JsonPatch {
             operations.remove(operations.size() - 1);
         }
         chars = charsBefore;
-        note("replace", path, after);
+        addOperation("replace", path, after);
     }
 
     private void compareObjects(String path, JsonObject before, JsonObject after) {
         for (String name : before.keySet()) {
             if (!after.has(name)) {
-                note("remove", path + "/" + escape(name), null);
+                addOperation("remove", path + "/" + escape(name), null);
             }
         }
         for (Map.Entry<String, JsonElement> member : after.entrySet()) {
-            String place = path + "/" + escape(member.getKey());
+            String memberPath = path + "/" + escape(member.getKey());
             JsonElement old = before.get(member.getKey());
             if (old == null) {
-                note("add", place, member.getValue());
+                addOperation("add", memberPath, member.getValue());
             } else {
-                compare(place, old, member.getValue());
+                compare(memberPath, old, member.getValue());
             }
         }
     }
 
     private void compareArrays(String path, JsonArray before, JsonArray after) {
-        List<Object> had = identities(before);
-        List<Object> wanted = identities(after);
-        List<Object> stay = new ArrayList<>(had);
-        stay.retainAll(new HashSet<>(wanted));
-        List<Object> sameOrder = new ArrayList<>(wanted);
-        sameOrder.retainAll(new HashSet<>(had));
-        if (!stay.equals(sameOrder)) {
-            note("replace", path, after);
+        List<Object> oldKeys = identities(before);
+        List<Object> newKeys = identities(after);
+        List<Object> retained = new ArrayList<>(oldKeys);
+        retained.retainAll(new HashSet<>(newKeys));
+        List<Object> sameOrder = new ArrayList<>(newKeys);
+        sameOrder.retainAll(new HashSet<>(oldKeys));
+        if (!retained.equals(sameOrder)) {
+            addOperation("replace", path, after);
             return;
         }
         List<JsonElement> left = new ArrayList<>(before.asList());
-        Set<Object> known = new HashSet<>(stay);
-        for (int i = had.size() - 1; i >= 0; i--) {
-            if (!known.contains(had.get(i))) {
-                note("remove", path + "/" + i, null);
+        Set<Object> known = new HashSet<>(retained);
+        for (int i = oldKeys.size() - 1; i >= 0; i--) {
+            if (!known.contains(oldKeys.get(i))) {
+                addOperation("remove", path + "/" + i, null);
                 left.remove(i);
             }
         }
         int next = 0;
-        for (int i = 0; i < wanted.size(); i++) {
-            if (known.contains(wanted.get(i))) {
+        for (int i = 0; i < newKeys.size(); i++) {
+            if (known.contains(newKeys.get(i))) {
                 compare(path + "/" + i, left.get(next++), after.get(i));
             } else {
-                note("add", path + "/" + i, after.get(i));
+                addOperation("add", path + "/" + i, after.get(i));
             }
         }
     }
@@ -137,7 +137,7 @@ public final class JsonPatch {
         return null;
     }
 
-    private void note(String operation, String path, @Nullable JsonElement value) {
+    private void addOperation(String operation, String path, @Nullable JsonElement value) {
         JsonObject entry = new JsonObject();
         entry.addProperty("op", operation);
         entry.addProperty("path", path);

@@ -1,7 +1,7 @@
 package io.aplomb.console.live;
 
 import io.aplomb.console.http.Gzip;
-import io.aplomb.console.http.Reply.Outlet;
+import io.aplomb.console.http.Reply.Sink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -24,52 +24,52 @@ final class Viewer {
     private final BooleanSupplier allowed;
     private final boolean gzip;
     private final byte[] heartbeat;
-    private volatile boolean over;
+    private volatile boolean closed;
 
     /** Whether a full snapshot has been queued. Guarded by the lock of {@link Viewers}. */
-    private boolean greeted;
+    private boolean hasSnapshot;
 
     /** @param allowed whether the client is still authorized @param gzip whether to compress the stream */
     Viewer(BooleanSupplier allowed, boolean gzip) {
         this.allowed = allowed;
         this.gzip = gzip;
-        this.heartbeat = gzip ? Gzip.piece(HEARTBEAT) : HEARTBEAT;
+        this.heartbeat = gzip ? Gzip.compressChunk(HEARTBEAT) : HEARTBEAT;
     }
 
-    boolean greeted() {
-        return greeted;
+    boolean hasSnapshot() {
+        return hasSnapshot;
     }
 
-    void greet(Event picture) {
-        greeted = true;
-        offer(picture);
+    void offerSnapshot(ServerSentEvent snapshot) {
+        hasSnapshot = true;
+        offer(snapshot);
     }
 
     /** Queues an event without blocking, and ends the stream if the queue is full. */
-    void offer(Event event) {
-        if (!waiting.offer(event.octets(gzip))) {
-            over = true;
+    void offer(ServerSentEvent event) {
+        if (!waiting.offer(event.bytes(gzip))) {
+            closed = true;
         }
     }
 
     /** Ends the stream. */
     void end() {
-        over = true;
+        closed = true;
         var _ = waiting.offer(heartbeat); // Wake the connection's thread.
     }
 
     /** Sends events until the client falls behind or loses its authorization. @throws IOException if the client disconnects */
-    void serve(Outlet outlet) throws IOException, InterruptedException {
+    void serve(Sink sink) throws IOException, InterruptedException {
         if (gzip) {
-            outlet.send(Gzip.head());
+            sink.send(Gzip.header());
         }
-        outlet.send(heartbeat);
-        while (!over) {
+        sink.send(heartbeat);
+        while (!closed) {
             byte[] event = waiting.poll(HEARTBEAT_S, TimeUnit.SECONDS);
-            if (over || !allowed.getAsBoolean()) {
+            if (closed || !allowed.getAsBoolean()) {
                 return;
             }
-            outlet.send(event == null ? heartbeat : event);
+            sink.send(event == null ? heartbeat : event);
         }
     }
 }

@@ -19,22 +19,22 @@ final class Viewers {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<Viewer> viewers = new ArrayList<>();
-    private @Nullable Event picture;
-    private long shownNs;
+    private @Nullable ServerSentEvent snapshot;
+    private long publishedNs;
     private boolean due;
     private boolean closed;
 
     /** Registers a viewer and sends it the last snapshot if that is recent; otherwise requests a new one at once. */
-    void enter(Viewer viewer) throws IOException {
+    void add(Viewer viewer) throws IOException {
         lock.lock();
         try {
             if (closed || viewers.size() >= MAX_VIEWERS) {
                 throw new IOException("too many viewers");
             }
             viewers.add(viewer);
-            Event last = picture;
-            if (last != null && System.nanoTime() - shownNs < FRESH_NS) {
-                viewer.greet(last);
+            ServerSentEvent last = snapshot;
+            if (last != null && System.nanoTime() - publishedNs < FRESH_NS) {
+                viewer.offerSnapshot(last);
             } else {
                 due = true;
             }
@@ -45,7 +45,7 @@ final class Viewers {
     }
 
     /** Makes the next sample due immediately. */
-    void hurry() {
+    void requestSample() {
         lock.lock();
         try {
             due = true;
@@ -55,7 +55,7 @@ final class Viewers {
         }
     }
 
-    void leave(Viewer viewer) {
+    void remove(Viewer viewer) {
         lock.lock();
         try {
             viewers.remove(viewer);
@@ -64,7 +64,7 @@ final class Viewers {
         }
     }
 
-    boolean areThere() {
+    boolean hasViewers() {
         lock.lock();
         try {
             return !viewers.isEmpty();
@@ -77,11 +77,11 @@ final class Viewers {
     boolean awaitDue(long watchedMs, long unwatchedMs) throws InterruptedException {
         lock.lock();
         try {
-            long beginNs = System.nanoTime();
+            long startNs = System.nanoTime();
             while (!closed && !due) {
                 long pauseMs = viewers.isEmpty() ? unwatchedMs : watchedMs;
                 long leftNs =
-                        TimeUnit.MILLISECONDS.toNanos(pauseMs) - (System.nanoTime() - beginNs);
+                        TimeUnit.MILLISECONDS.toNanos(pauseMs) - (System.nanoTime() - startNs);
                 if (leftNs <= 0) {
                     break;
                 }
@@ -95,7 +95,7 @@ final class Viewers {
     }
 
     /** Waits for at least one viewer. Returns false if the console is closed. */
-    boolean awaitSomebody() throws InterruptedException {
+    boolean awaitViewer() throws InterruptedException {
         lock.lock();
         try {
             while (!closed && viewers.isEmpty()) {
@@ -108,16 +108,16 @@ final class Viewers {
     }
 
     /** Sends the full snapshot to new viewers and the patch to the others. */
-    void show(Event whole, Event changes) {
+    void publish(ServerSentEvent whole, ServerSentEvent changes) {
         lock.lock();
         try {
-            picture = whole;
-            shownNs = System.nanoTime();
+            snapshot = whole;
+            publishedNs = System.nanoTime();
             for (Viewer viewer : viewers) {
-                if (viewer.greeted()) {
+                if (viewer.hasSnapshot()) {
                     viewer.offer(changes);
                 } else {
-                    viewer.greet(whole);
+                    viewer.offerSnapshot(whole);
                 }
             }
         } finally {
@@ -126,10 +126,10 @@ final class Viewers {
     }
 
     /** Sends an event to all viewers that have received a snapshot. */
-    void tell(Event event) {
+    void broadcast(ServerSentEvent event) {
         lock.lock();
         try {
-            viewers.stream().filter(Viewer::greeted).forEach(viewer -> viewer.offer(event));
+            viewers.stream().filter(Viewer::hasSnapshot).forEach(viewer -> viewer.offer(event));
         } finally {
             lock.unlock();
         }

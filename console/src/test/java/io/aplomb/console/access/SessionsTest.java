@@ -14,7 +14,7 @@ class SessionsTest {
 
     private static final Caller MARIE = new Caller("marie", Role.ADMIN);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private long nowNs;
     private TokenStore tokens;
     private Sessions sessions;
@@ -22,7 +22,7 @@ class SessionsTest {
 
     @BeforeEach
     void makeToken() throws IOException {
-        tokens = new TokenStore(folder);
+        tokens = new TokenStore(directory);
         token = tokens.add(MARIE.name(), MARIE.role()).orElseThrow();
         sessions = new Sessions(tokens, clock());
     }
@@ -42,7 +42,7 @@ class SessionsTest {
     }
 
     @Test
-    void session_endsWhenNobodyUsedItForHalfADay() throws IOException {
+    void session_idleFor12Hours_expires() throws IOException {
         String session = sessions.open(token).orElseThrow();
         nowNs += TimeUnit.HOURS.toNanos(11);
         assertThat(sessions.caller(session)).contains(MARIE);
@@ -53,11 +53,11 @@ class SessionsTest {
     }
 
     @Test
-    void logInWithoutEnd_logsNobodyElseOut() throws IOException {
+    void repeatedLogins_doNotEvictOtherUsers() throws IOException {
         String session = sessions.open(token).orElseThrow();
         String other = tokens.add("viewer", Role.VIEWER).orElseThrow();
         String first = sessions.open(other).orElseThrow();
-        for (int i = 0; i < Sessions.MAX_SESSIONS_OF_TOKEN; i++) {
+        for (int i = 0; i < Sessions.MAX_SESSIONS_PER_TOKEN; i++) {
             assertThat(sessions.open(other)).isPresent();
         }
         assertThat(sessions.caller(first)).isEmpty();
@@ -66,9 +66,9 @@ class SessionsTest {
 
     @Test
     void invitation_opensOneSession_withinTenMinutes() throws IOException {
-        String word = sessions.invite().orElseThrow();
-        assertThat(sessions.caller(sessions.open(word).orElseThrow())).contains(MARIE);
-        assertThat(sessions.open(word)).isEmpty();
+        String code = sessions.invite().orElseThrow();
+        assertThat(sessions.caller(sessions.open(code).orElseThrow())).contains(MARIE);
+        assertThat(sessions.open(code)).isEmpty();
 
         String late = sessions.invite().orElseThrow();
         nowNs += TimeUnit.MINUTES.toNanos(11);

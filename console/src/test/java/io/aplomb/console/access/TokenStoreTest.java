@@ -14,27 +14,27 @@ class TokenStoreTest {
     @TempDir private Path temporary;
 
     @Test
-    void firstToken_isForTheOwnerOfItsFileAlone() throws IOException {
-        Path folder = temporary.resolve("console");
-        TokenStore tokens = new TokenStore(folder);
-        Path file = tokens.makeFirst().orElseThrow();
+    void firstToken_isReadableOnlyByOwner() throws IOException {
+        Path directory = temporary.resolve("console");
+        TokenStore tokens = new TokenStore(directory);
+        Path file = tokens.createInitialToken().orElseThrow();
         String text = Files.readString(file).strip();
         assertThat(tokens.holder(text)).contains(new Caller("admin", Role.ADMIN));
-        assertThat(tokens.makeFirst()).isEmpty();
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)))
+        assertThat(tokens.createInitialToken()).isEmpty();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
                 .isEqualTo("rwx------");
         for (String name : new String[] {"admin-token", "tokens.json"}) {
-            Path secret = folder.resolve(name);
+            Path secret = directory.resolve(name);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
                     .as(name)
                     .isEqualTo("rw-------");
         }
-        assertThat(Files.readString(folder.resolve("tokens.json"))).doesNotContain(text);
+        assertThat(Files.readString(directory.resolve("tokens.json"))).doesNotContain(text);
     }
 
     /** The command line changes tokens while the console is running. */
     @Test
-    void changeByAnotherProcess_countsAtOnce() throws IOException {
+    void changeByAnotherProcess_takesEffectAtOnce() throws IOException {
         TokenStore console = new TokenStore(temporary);
         TokenStore commandLine = new TokenStore(temporary);
         String text = commandLine.add("marie", Role.OPERATOR).orElseThrow();

@@ -6,7 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,18 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verifies {@code docs/reference/console-api.md} against the API. */
 class ApiPageTest {
 
-    private static final Path PAGE = ProjectFolder.root().resolve("docs/reference/console-api.md");
+    private static final Path PAGE = ProjectDirectory.root().resolve("docs/reference/console-api.md");
 
     /** Matches a block of commands, and their output if the page shows it. */
     private static final Pattern EXAMPLE =
             Pattern.compile("```sh\\n(.*?)```\\n(?:```\\n(.*?)```\\n)?", Pattern.DOTALL);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private RunningConsole console;
 
     @BeforeEach
     void start() throws IOException {
-        console = RunningConsole.start(folder);
+        console = RunningConsole.start(directory);
     }
 
     @AfterEach
@@ -72,7 +72,7 @@ class ApiPageTest {
     void examples_doWhatThePageShows() throws Exception {
         RequiredTool.path("curl");
         RequiredTool.path("jq");
-        Files.writeString(folder.resolve("haproxy.cfg"), "global\n");
+        Files.writeString(directory.resolve("haproxy.cfg"), "global\n");
         Matcher example = EXAMPLE.matcher(Files.readString(PAGE));
         int run = 0;
         while (example.find()) {
@@ -86,7 +86,7 @@ class ApiPageTest {
     }
 
     private String run(String commands) throws Exception {
-        var shell = new ProcessBuilder("bash", "-ec", commands).directory(folder.toFile());
+        var shell = new ProcessBuilder("bash", "-ec", commands).directory(directory.toFile());
         shell.environment().put("api", "http://127.0.0.1:" + console.port() + RunningConsole.API);
         shell.environment().put("token", console.token(Role.OPERATOR));
         Process process = shell.redirectErrorStream(true).start();

@@ -53,15 +53,15 @@ class DescribedApiTest {
                     "virtual-ips", "VI_1",
                     "tokens", "leaver");
 
-    private static final String NOBODY = "nobody/\r\nX:y";
+    private static final String UNKNOWN_NAME = "nobody/\r\nX:y";
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
     private static RunningConsole console;
     private static JsonObject description;
 
     @BeforeAll
     static void start() throws Exception {
-        console = RunningConsole.start(folder);
+        console = RunningConsole.start(directory);
         description = console.read("/openapi.json").getAsJsonObject();
     }
 
@@ -136,7 +136,7 @@ class DescribedApiTest {
 
     private static void check(Described operation) throws Exception {
         if (operation.role().isPresent()) {
-            refusesStrangers(operation);
+            refusesAnonymous(operation);
             refusesLowerRoles(operation, operation.role().get());
         }
         if (operation.body().isPresent()) {
@@ -152,9 +152,9 @@ class DescribedApiTest {
         }
     }
 
-    private static void refusesStrangers(Described operation) throws Exception {
+    private static void refusesAnonymous(Described operation) throws Exception {
         var answer = console.ask(Optional.empty(), operation.method(), path(operation), "");
-        assertFault(operation, answer, 401);
+        assertError(operation, answer, 401);
         assertThat(answer.headers().firstValue("WWW-Authenticate")).contains("Bearer");
     }
 
@@ -164,19 +164,19 @@ class DescribedApiTest {
         }
         Role lower = Role.values()[needed.ordinal() - 1];
         var answer = console.ask(Optional.of(lower), operation.method(), path(operation), "");
-        assertFault(operation, answer, 403);
-        JsonObject deed = console.read("/audit?lines=1").getAsJsonArray().get(0).getAsJsonObject();
-        assertThat(deed.get("who").getAsString()).isEqualTo(lower.word());
-        assertThat(deed.get("what").getAsString())
+        assertError(operation, answer, 403);
+        JsonObject auditEntry = console.read("/audit?lines=1").getAsJsonArray().get(0).getAsJsonObject();
+        assertThat(auditEntry.get("who").getAsString()).isEqualTo(lower.label());
+        assertThat(auditEntry.get("what").getAsString())
                 .isEqualTo(operation.method() + " " + path(operation));
-        assertThat(deed.get("outcome").getAsString()).startsWith("refused: This needs the role");
+        assertThat(auditEntry.get("outcome").getAsString()).startsWith("refused: This needs the role");
     }
 
     private static void refusesBadBodies(Described operation) throws Exception {
         for (String body :
                 List.of("{", "[]", "{\"nonsense\": 1}", "{\"text\": {}, \"token\": 1}")) {
             var answer = ask(operation, path(operation), body);
-            assertThat(assertFault(operation, answer, 400)).as(body).isNotBlank();
+            assertThat(assertError(operation, answer, 400)).as(body).isNotBlank();
         }
     }
 
@@ -185,9 +185,9 @@ class DescribedApiTest {
         for (int i = 0; i < pieces.length; i++) {
             if (pieces[i].startsWith("{")) {
                 String[] changed = path(operation).split("/");
-                changed[i] = URLEncoder.encode(NOBODY, StandardCharsets.UTF_8);
+                changed[i] = URLEncoder.encode(UNKNOWN_NAME, StandardCharsets.UTF_8);
                 var answer = ask(operation, String.join("/", changed), body(operation));
-                assertThat(assertFault(operation, answer, 404)).contains(NOBODY);
+                assertThat(assertError(operation, answer, 404)).contains(UNKNOWN_NAME);
             }
         }
     }
@@ -212,7 +212,7 @@ class DescribedApiTest {
         }
     }
 
-    private static String assertFault(
+    private static String assertError(
             Described operation, HttpResponse<String> answer, int status) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         assertFits(operation, answer);
@@ -222,7 +222,7 @@ class DescribedApiTest {
     private static void assertFits(Described operation, HttpResponse<String> answer) {
         JsonObject schema = Described.schema(operation.answer(answer.statusCode()));
         assertThat(answer.headers().firstValue("Content-Type")).contains("application/json");
-        assertThat(SchemaCheck.faults(description, schema, JsonParser.parseString(answer.body())))
+        assertThat(SchemaCheck.violations(description, schema, JsonParser.parseString(answer.body())))
                 .isEmpty();
     }
 
@@ -263,7 +263,7 @@ class DescribedApiTest {
         for (String property : properties.keySet()) {
             body.add(property, sample(property, properties.getAsJsonObject(property)));
         }
-        assertThat(SchemaCheck.faults(description, schema, body)).isEmpty();
+        assertThat(SchemaCheck.violations(description, schema, body)).isEmpty();
         return body.toString();
     }
 

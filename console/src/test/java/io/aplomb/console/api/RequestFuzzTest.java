@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.sun.net.httpserver.Headers;
-import io.aplomb.console.access.Provenance;
+import io.aplomb.console.access.OriginCheck;
 import io.aplomb.console.access.SessionCookie;
 import io.aplomb.console.api.AccessOperations.NewToken;
 import io.aplomb.console.api.ActionOperations.NewWeight;
-import io.aplomb.console.api.ConfigurationOperations.Change;
-import io.aplomb.console.http.RefusedException;
+import io.aplomb.console.api.ConfigurationOperations.ApplyRequest;
+import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Request;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
@@ -22,10 +22,10 @@ class RequestFuzzTest {
     private static final List<String> FIELDS =
             List.of("Host", "Origin", "Cookie", "Accept-Encoding");
     private static final List<Class<? extends Record>> BODIES =
-            List.of(Change.class, NewWeight.class, NewToken.class);
+            List.of(ApplyRequest.class, NewWeight.class, NewToken.class);
 
     @FuzzTest(maxDuration = "60s")
-    void request(byte[] input) throws RefusedException {
+    void request(byte[] input) throws HttpStatusException {
         String[] lines = new String(input, StandardCharsets.ISO_8859_1).split("\n", 6);
         Headers head = new Headers();
         for (int i = 1; i < Math.min(lines.length, FIELDS.size() + 1); i++) {
@@ -47,18 +47,18 @@ class RequestFuzzTest {
                     assertThat(request.segments()).isNotEmpty();
                     assertThat(request.parameters()).hasSizeLessThanOrEqualTo(32);
                 });
-        isReadOrRefused(() -> new Provenance(List.of("console")).check(request));
+        isReadOrRefused(() -> new OriginCheck(List.of("console")).check(request));
         assertThat(SessionCookie.set(request, "x")).doesNotContain("\n", "\r");
         assertThat(SessionCookie.of(request))
                 .satisfiesAnyOf(
                         none -> assertThat(none).isEmpty(),
                         one -> assertThat(one.get()).doesNotContain(";"));
-        assertThat(request.takesGzip()).isIn(true, false);
+        assertThat(request.acceptsGzip()).isIn(true, false);
         for (Class<? extends Record> type : BODIES) {
             isReadOrRefused(
                     () -> {
                         Record read = BodyReader.read(body, type);
-                        byte[] again = Json.GSON.toJson(read).getBytes(StandardCharsets.UTF_8);
+                        byte[] again = JsonResponses.GSON.toJson(read).getBytes(StandardCharsets.UTF_8);
                         assertThat(BodyReader.read(again, type)).isEqualTo(read);
                     });
         }
@@ -68,12 +68,12 @@ class RequestFuzzTest {
     private static void isReadOrRefused(Reading reading) {
         try {
             reading.run();
-        } catch (RefusedException refused) {
+        } catch (HttpStatusException refused) {
             assertThat(refused.reason()).isNotBlank();
         }
     }
 
     private interface Reading {
-        void run() throws RefusedException;
+        void run() throws HttpStatusException;
     }
 }

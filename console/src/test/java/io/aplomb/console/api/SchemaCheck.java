@@ -16,63 +16,63 @@ final class SchemaCheck {
     private static final String REFERENCE = "#/components/schemas/";
 
     private final JsonObject named;
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
 
     private SchemaCheck(JsonObject named) {
         this.named = named;
     }
 
     /** Returns the violations with their paths; empty if the value is valid. */
-    static List<String> faults(JsonObject description, JsonObject schema, JsonElement value) {
+    static List<String> violations(JsonObject description, JsonObject schema, JsonElement value) {
         var check =
                 new SchemaCheck(
                         description.getAsJsonObject("components").getAsJsonObject("schemas"));
         check.check("", schema, value);
-        return check.faults;
+        return check.violations;
     }
 
-    private void check(String place, JsonObject schema, JsonElement value) {
+    private void check(String path, JsonObject schema, JsonElement value) {
         if (!KNOWN.containsAll(schema.keySet())) {
-            faults.add(place + ": this check does not know all of " + schema.keySet());
+            violations.add(path + ": this check does not know all of " + schema.keySet());
         }
         if (schema.has("$ref")) {
             String name = schema.get("$ref").getAsString().substring(REFERENCE.length());
-            check(place, named.getAsJsonObject(name), value);
+            check(path, named.getAsJsonObject(name), value);
             return;
         }
         String type = type(value);
         List<String> types = types(schema);
         if (!types.contains(type) && !(type.equals("integer") && types.contains("number"))) {
-            faults.add(place + " is " + value + " and not " + types);
+            violations.add(path + " is " + value + " and not " + types);
             return;
         }
         if (schema.has("enum") && !schema.getAsJsonArray("enum").contains(value)) {
-            faults.add(place + " is " + value + " and not one of " + schema.get("enum"));
+            violations.add(path + " is " + value + " and not one of " + schema.get("enum"));
         }
         if (value instanceof JsonArray array && schema.has("items")) {
             for (int i = 0; i < array.size(); i++) {
-                check(place + "/" + i, schema.getAsJsonObject("items"), array.get(i));
+                check(path + "/" + i, schema.getAsJsonObject("items"), array.get(i));
             }
         }
         if (value instanceof JsonObject object && schema.has("properties")) {
-            members(place, schema, object);
+            members(path, schema, object);
         }
     }
 
-    private void members(String place, JsonObject schema, JsonObject object) {
+    private void members(String path, JsonObject schema, JsonObject object) {
         JsonObject properties = schema.getAsJsonObject("properties");
         if (schema.has("required")) {
             for (JsonElement name : schema.getAsJsonArray("required")) {
                 if (!object.has(name.getAsString())) {
-                    faults.add(place + "/" + name.getAsString() + " is missing");
+                    violations.add(path + "/" + name.getAsString() + " is missing");
                 }
             }
         }
         for (String name : object.keySet()) {
             if (properties.has(name)) {
-                check(place + "/" + name, properties.getAsJsonObject(name), object.get(name));
+                check(path + "/" + name, properties.getAsJsonObject(name), object.get(name));
             } else {
-                faults.add(place + "/" + name + " is not described");
+                violations.add(path + "/" + name + " is not described");
             }
         }
     }

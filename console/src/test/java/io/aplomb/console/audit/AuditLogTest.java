@@ -19,56 +19,56 @@ class AuditLogTest {
     /** Room for about two lines. */
     private static final int SMALL_FILE_BYTES = 300;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void deed_isOnDiskBeforeItEnds() throws IOException {
-        AuditLog log = new AuditLog(folder);
-        Deed deed = log.begin(MARIE, 5, "POST /nodes/one/fence");
-        assertThat(new AuditLog(folder).newest(10)).containsExactly(deed);
-        assertThat(deed.outcome()).isEqualTo("begun");
-        log.end(deed, "done: one is off");
-        assertThat(new AuditLog(folder).newest(10)).containsExactly(deed.ended("done: one is off"));
-        assertThat(Files.getPosixFilePermissions(folder.resolve("audit.log")))
+    void entry_isOnDiskBeforeTheActionEnds() throws IOException {
+        AuditLog log = new AuditLog(directory);
+        AuditEntry entry = log.begin(MARIE, 5, "POST /nodes/one/fence");
+        assertThat(new AuditLog(directory).newest(10)).containsExactly(entry);
+        assertThat(entry.outcome()).isEqualTo("begun");
+        log.end(entry, "done: one is off");
+        assertThat(new AuditLog(directory).newest(10)).containsExactly(entry.ended("done: one is off"));
+        assertThat(Files.getPosixFilePermissions(directory.resolve("audit.log")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     /** The console and its command line write concurrently. */
     @Test
     void logsOfTwoProcesses_loseNothing() throws IOException {
-        AuditLog one = new AuditLog(folder);
-        AuditLog other = new AuditLog(folder);
+        AuditLog one = new AuditLog(directory);
+        AuditLog other = new AuditLog(directory);
         for (int i = 0; i < 4; i++) {
-            (i % 2 == 0 ? one : other).note(MARIE, i, "deed " + i, "done");
+            (i % 2 == 0 ? one : other).record(MARIE, i, "deed " + i, "done");
         }
         assertThat(one.newest(3))
-                .extracting(Deed::what)
+                .extracting(AuditEntry::what)
                 .containsExactly("deed 3", "deed 2", "deed 1");
     }
 
     @Test
-    void halfLineOfAPowerCut_isWrittenOver() throws IOException {
-        AuditLog log = new AuditLog(folder);
-        log.note(MARIE, 1, "first", "done");
+    void partialLine_afterPowerFailure_isOverwritten() throws IOException {
+        AuditLog log = new AuditLog(directory);
+        log.record(MARIE, 1, "first", "done");
         byte[] cut = "{\"id\":7,\"what\":\"é".getBytes(StandardCharsets.UTF_8);
         try (var file =
-                Files.newOutputStream(folder.resolve("audit.log"), StandardOpenOption.APPEND)) {
+                Files.newOutputStream(directory.resolve("audit.log"), StandardOpenOption.APPEND)) {
             file.write(cut, 0, cut.length - 1);
         }
-        assertThat(log.newest(10)).extracting(Deed::what).containsExactly("first");
-        log.note(MARIE, 2, "second", "done");
-        assertThat(Files.readAllLines(folder.resolve("audit.log"))).hasSize(2);
-        assertThat(log.newest(10)).extracting(Deed::what).containsExactly("second", "first");
+        assertThat(log.newest(10)).extracting(AuditEntry::what).containsExactly("first");
+        log.record(MARIE, 2, "second", "done");
+        assertThat(Files.readAllLines(directory.resolve("audit.log"))).hasSize(2);
+        assertThat(log.newest(10)).extracting(AuditEntry::what).containsExactly("second", "first");
     }
 
     @Test
-    void fullFile_isKeptAsAnOlderOne() throws IOException {
-        AuditLog log = new AuditLog(folder, SMALL_FILE_BYTES);
+    void fullFile_isRotated() throws IOException {
+        AuditLog log = new AuditLog(directory, SMALL_FILE_BYTES);
         for (int i = 0; i < 6; i++) {
-            log.note(MARIE, i, "deed " + i, "done");
+            log.record(MARIE, i, "deed " + i, "done");
         }
-        assertThat(Files.size(folder.resolve("audit.log"))).isLessThanOrEqualTo(SMALL_FILE_BYTES);
-        assertThat(folder.resolve("audit.log.1")).exists();
+        assertThat(Files.size(directory.resolve("audit.log"))).isLessThanOrEqualTo(SMALL_FILE_BYTES);
+        assertThat(directory.resolve("audit.log.1")).exists();
         assertThat(log.newest(10)).hasSize(6);
     }
 }

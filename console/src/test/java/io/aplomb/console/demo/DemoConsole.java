@@ -1,7 +1,7 @@
 package io.aplomb.console.demo;
 
 import io.aplomb.console.Console;
-import io.aplomb.console.Settings;
+import io.aplomb.console.ConsoleSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,15 +16,15 @@ public final class DemoConsole {
 
     /** Serves until interrupted. */
     public static void main(String[] arguments) throws Exception {
-        Path folder = Path.of(arguments[1]);
+        Path directory = Path.of(arguments[1]);
         var address =
                 new InetSocketAddress(
                         InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
         Console console =
                 Console.start(
-                        new Settings(address, Optional.empty(), folder, List.of()),
+                        new ConsoleSettings(address, Optional.empty(), directory, List.of()),
                         new FakePlatform(System::currentTimeMillis));
-        String token = Files.readString(folder.resolve("admin-token")).strip();
+        String token = Files.readString(directory.resolve("admin-token")).strip();
         System.out.println("http://localhost:" + console.address().getPort() + "/  " + token);
         Thread.currentThread().join();
     }

@@ -2,12 +2,12 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
-import io.aplomb.api.platform.ClusterPart;
-import io.aplomb.api.platform.ClusterPart.LinkPart;
-import io.aplomb.api.platform.ClusterPart.NodePart;
-import io.aplomb.api.platform.ClusterPart.NodeState;
-import io.aplomb.api.platform.ClusterPart.ResourcePart;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.LinkStatus;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.ActionOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class FakeCluster {
     private final Map<String, NodeState> nodes = new LinkedHashMap<>();
 
     /** The node of each resource; empty if it is stopped. */
-    private final Map<String, String> places = new LinkedHashMap<>();
+    private final Map<String, String> locations = new LinkedHashMap<>();
 
     private final Map<String, Boolean> enabled = new LinkedHashMap<>();
 
@@ -33,13 +33,13 @@ final class FakeCluster {
     FakeCluster(List<String> names) {
         this.names = names;
         names.forEach(name -> nodes.put(name, NodeState.ONLINE));
-        IDS.forEach(id -> places.put(id, names.getFirst()));
+        IDS.forEach(id -> locations.put(id, names.getFirst()));
         IDS.forEach(id -> enabled.put(id, true));
     }
 
-    Outcome order(String node, NodeVerb verb) {
+    ActionOutcome apply(String node, NodeVerb verb) {
         if (node.equals(names.getLast()) && verb == NodeVerb.STANDBY) {
-            return new Outcome(false, node + " is a witness and runs no resource.");
+            return new ActionOutcome(false, node + " is a witness and runs no resource.");
         }
         nodes.put(
                 node,
@@ -49,29 +49,29 @@ final class FakeCluster {
                     case UNSTANDBY, UNMAINTENANCE, START, FENCE -> NodeState.ONLINE;
                     case STOP -> NodeState.OFFLINE;
                 });
-        settle();
-        return new Outcome(true, node + ": " + verb);
+        reschedule();
+        return new ActionOutcome(true, node + ": " + verb);
     }
 
-    Outcome order(String resource, ResourceVerb verb, Optional<String> toNode) {
+    ActionOutcome apply(String resource, ResourceVerb verb, Optional<String> toNode) {
         switch (verb) {
             case MOVE -> {
-                String there = places.getOrDefault(resource, "");
-                String target = toNode.orElseGet(() -> other(there));
+                String current = locations.getOrDefault(resource, "");
+                String target = toNode.orElseGet(() -> other(current));
                 if (!mayRun(target)) {
-                    return new Outcome(false, target + " can run no resource now.");
+                    return new ActionOutcome(false, target + " can run no resource now.");
                 }
-                places.put(resource, target);
+                locations.put(resource, target);
             }
             case ENABLE, DISABLE -> enabled.put(resource, verb == ResourceVerb.ENABLE);
             case CLEAR, CLEANUP, RESTART -> {}
         }
-        settle();
-        return new Outcome(true, resource + ": " + verb);
+        reschedule();
+        return new ActionOutcome(true, resource + ": " + verb);
     }
 
-    private void settle() {
-        places.replaceAll((id, node) -> mayRun(node) ? node : other(node));
+    private void reschedule() {
+        locations.replaceAll((id, node) -> mayRun(node) ? node : other(node));
     }
 
     private String other(String node) {
@@ -87,42 +87,42 @@ final class FakeCluster {
                 && (state == NodeState.ONLINE || state == NodeState.MAINTENANCE);
     }
 
-    ClusterPart part(double atS) {
-        List<NodePart> parts = new ArrayList<>();
+    ClusterOverview status(double atS) {
+        List<NodeStatus> statuses = new ArrayList<>();
         nodes.forEach(
                 (name, state) ->
-                        parts.add(
-                                new NodePart(
+                        statuses.add(
+                                new NodeStatus(
                                         name,
                                         state,
                                         name.equals(names.getLast()),
                                         links(name, atS))));
-        List<ResourcePart> resources = new ArrayList<>();
+        List<ResourceStatus> resources = new ArrayList<>();
         for (int i = 0; i < IDS.size(); i++) {
             resources.add(resource(IDS.get(i), AGENTS.get(i)));
         }
-        return new ClusterPart(true, "", names.getFirst(), true, parts, resources);
+        return new ClusterOverview(true, "", names.getFirst(), true, statuses, resources);
     }
 
-    private ResourcePart resource(String id, String agent) {
-        String place = places.getOrDefault(id, "");
-        boolean runs = enabled.getOrDefault(id, true) && !place.isEmpty();
-        return new ResourcePart(
+    private ResourceStatus resource(String id, String agent) {
+        String location = locations.getOrDefault(id, "");
+        boolean runs = enabled.getOrDefault(id, true) && !location.isEmpty();
+        return new ResourceStatus(
                 id,
                 agent,
                 id.equals("database") ? "" : "front",
                 runs ? "Started" : "Stopped",
-                runs ? List.of(place) : List.of(),
-                nodes.get(place) != NodeState.MAINTENANCE,
+                runs ? List.of(location) : List.of(),
+                nodes.get(location) != NodeState.MAINTENANCE,
                 runs || !enabled.getOrDefault(id, true) ? "" : "No node can run it.");
     }
 
-    private List<LinkPart> links(String from, double atS) {
-        List<LinkPart> links = new ArrayList<>();
+    private List<LinkStatus> links(String from, double atS) {
+        List<LinkStatus> links = new ArrayList<>();
         for (String to : names) {
             for (int network = 0; network < 2 && !to.equals(from); network++) {
                 links.add(
-                        new LinkPart(
+                        new LinkStatus(
                                 to, network, true, Math.round(220 + 40 * Math.sin(atS + network))));
             }
         }

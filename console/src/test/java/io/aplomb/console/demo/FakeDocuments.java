@@ -1,6 +1,6 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
@@ -52,12 +52,12 @@ final class FakeDocuments {
 
     FakeDocuments(List<String> machines, long nowMs) {
         for (String machine : machines) {
-            begin(new DocumentName(machine, "haproxy.cfg"), HAPROXY, nowMs);
-            begin(new DocumentName(machine, "keepalived.conf"), KEEPALIVED, nowMs);
+            create(new DocumentName(machine, "haproxy.cfg"), HAPROXY, nowMs);
+            create(new DocumentName(machine, "keepalived.conf"), KEEPALIVED, nowMs);
         }
     }
 
-    private void begin(DocumentName name, String text, long nowMs) {
+    private void create(DocumentName name, String text, long nowMs) {
         List<Entry> history = new ArrayList<>();
         history.add(new Entry(new Version(1, nowMs - 86_400_000, "", ""), text));
         histories.put(name, history);
@@ -100,35 +100,35 @@ final class FakeDocuments {
         return history(name).stream().map(Entry::version).toList().reversed();
     }
 
-    static Outcome check(String text) {
+    static ActionOutcome check(String text) {
         int line = 1;
         for (String content : text.split("\n", -1)) {
             if (content.contains("mistake")) {
-                return new Outcome(
+                return new ActionOutcome(
                         false,
                         "line " + line + ": unknown keyword 'mistake'; did you mean 'mode'?");
             }
             line++;
         }
-        return new Outcome(true, "Configuration file is valid.");
+        return new ActionOutcome(true, "Configuration file is valid.");
     }
 
-    Outcome apply(
+    ActionOutcome apply(
             List<DocumentName> names,
-            int seen,
+            int baseVersion,
             String text,
             String author,
             String why,
             long nowMs) {
         int current = history(names.getFirst()).size();
-        if (seen != current) {
-            return new Outcome(
-                    false, "Version " + current + " is in force by now, and you saw " + seen + ".");
+        if (baseVersion != current) {
+            return new ActionOutcome(
+                    false, "Version " + current + " is in force by now, and you saw " + baseVersion + ".");
         }
-        Outcome checked = check(text);
+        ActionOutcome checked = check(text);
         if (checked.done()) {
             names.forEach(name -> add(name, text, author, why, nowMs));
         }
-        return checked.done() ? new Outcome(true, "In force on " + names.size() + ".") : checked;
+        return checked.done() ? new ActionOutcome(true, "In force on " + names.size() + ".") : checked;
     }
 }

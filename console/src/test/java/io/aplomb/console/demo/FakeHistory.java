@@ -17,18 +17,18 @@ final class FakeHistory {
     private static final int MAX_INCIDENTS = 50;
 
     private final Gson gson = new Gson();
-    private final long beginMs;
+    private final long startMs;
 
-    FakeHistory(long beginMs) {
-        this.beginMs = beginMs;
+    FakeHistory(long startMs) {
+        this.startMs = startMs;
     }
 
     /** Returns one incident per minute for the failing server, and an earlier virtual IP failover. */
     String incidents(Duration since, long nowMs) {
         List<Object> incidents = new ArrayList<>();
         long firstMs = nowMs - since.toMillis();
-        for (long minute = (nowMs - beginMs) / MINUTE_MS; minute >= 0; minute--) {
-            long atMs = beginMs + minute * MINUTE_MS + DIES_MS;
+        for (long minute = (nowMs - startMs) / MINUTE_MS; minute >= 0; minute--) {
+            long atMs = startMs + minute * MINUTE_MS + DIES_MS;
             if (atMs > nowMs || incidents.size() >= MAX_INCIDENTS) {
                 continue;
             }
@@ -45,7 +45,7 @@ final class FakeHistory {
                                 nowMs));
             }
         }
-        long movedMs = beginMs - 3 * MINUTE_MS;
+        long movedMs = startMs - 3 * MINUTE_MS;
         if (movedMs >= firstMs) {
             incidents.add(
                     incident(
@@ -64,9 +64,9 @@ final class FakeHistory {
     private static Map<String, Object> incident(
             long atMs, String node, String subject, List<String> sentences, long nowMs) {
         Map<String, Object> incident = new LinkedHashMap<>();
-        boolean goesOn = nowMs < atMs + OUTAGE_MS;
+        boolean ongoing = nowMs < atMs + OUTAGE_MS;
         incident.put("begin", Instant.ofEpochMilli(atMs).toString());
-        incident.put("title", said("413 ms of downtime"));
+        incident.put("title", localized("413 ms of downtime"));
         incident.put(
                 "summary",
                 Map.of(
@@ -75,7 +75,7 @@ final class FakeHistory {
                         "fr",
                         List.of("https://www.example.org/ sans bonne réponse pendant 413 ms.")));
         incident.put("orderly", false);
-        incident.put("goesOn", goesOn);
+        incident.put("goesOn", ongoing);
         incident.put("outageMs", 412.5);
         incident.put(
                 "phases",
@@ -104,12 +104,12 @@ final class FakeHistory {
                                 "subject",
                                 subject,
                                 "says",
-                                said(sentences.get(1)))));
+                                localized(sentences.get(1)))));
         return incident;
     }
 
     private static Map<String, Object> step(
-            String phase, double atMs, double costMs, String says, String subject, String node) {
+            String phase, double atMs, double costMs, String sentence, String subject, String node) {
         return Map.of(
                 "phase",
                 phase,
@@ -122,11 +122,11 @@ final class FakeHistory {
                 "node",
                 node,
                 "says",
-                said(says));
+                localized(sentence));
     }
 
     /** Uses the same text for English and French. */
-    private static Map<String, String> said(String text) {
+    private static Map<String, String> localized(String text) {
         return Map.of("en", text, "fr", text);
     }
 

@@ -2,11 +2,11 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.MonitorVerb;
-import io.aplomb.api.platform.MachinePart;
-import io.aplomb.api.platform.MachinePart.MonitorPart;
-import io.aplomb.api.platform.MachinePart.VirtualIpPart;
-import io.aplomb.api.platform.Outcome;
-import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.MachineStatus.MonitorStatus;
+import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class FakePlatform implements Platform {
     private static final int LOG_LINES = 1_000;
 
     private final LongSupplier wallMs;
-    private final long beginMs;
+    private final long startMs;
     private final FakeProxies proxies = new FakeProxies();
     private final FakeCluster cluster = new FakeCluster(MACHINES);
     private final FakeDocuments documents;
@@ -35,37 +35,37 @@ public final class FakePlatform implements Platform {
     private final Map<String, String> monitors = new LinkedHashMap<>();
     private String master = BALANCERS.getFirst();
     private long masterSinceMs;
-    private final List<Action> acts = new ArrayList<>();
-    private int pictures;
+    private final List<Action> actions = new ArrayList<>();
+    private int snapshotCount;
 
     /** @param wallMs the clock, in epoch milliseconds */
     public FakePlatform(LongSupplier wallMs) {
         this.wallMs = wallMs;
-        this.beginMs = wallMs.getAsLong();
-        this.masterSinceMs = beginMs;
-        this.documents = new FakeDocuments(BALANCERS, beginMs);
-        this.history = new FakeHistory(beginMs);
+        this.startMs = wallMs.getAsLong();
+        this.masterSinceMs = startMs;
+        this.documents = new FakeDocuments(BALANCERS, startMs);
+        this.history = new FakeHistory(startMs);
     }
 
     /** Returns the number of snapshots requested. */
-    public synchronized int pictures() {
-        return pictures;
+    public synchronized int snapshotCount() {
+        return snapshotCount;
     }
 
     /** Returns the executed actions, in order. */
-    public synchronized List<Action> acts() {
-        return List.copyOf(acts);
+    public synchronized List<Action> actions() {
+        return List.copyOf(actions);
     }
 
     @Override
-    public synchronized Picture picture() {
-        pictures++;
-        double atS = (wallMs.getAsLong() - beginMs) / MS;
-        List<MachinePart> machines = new ArrayList<>();
+    public synchronized PlatformSnapshot snapshot() {
+        snapshotCount++;
+        double atS = (wallMs.getAsLong() - startMs) / MS;
+        List<MachineStatus> machines = new ArrayList<>();
         for (String name : MACHINES) {
             boolean balancer = BALANCERS.contains(name);
             machines.add(
-                    new MachinePart(
+                    new MachineStatus(
                             name,
                             true,
                             "0.1.0",
@@ -78,13 +78,13 @@ public final class FakePlatform implements Platform {
                             balancer ? List.of() : monitored(atS),
                             List.of()));
         }
-        return new Picture(
-                wallMs.getAsLong(), "example", MACHINES.getFirst(), cluster.part(atS), machines);
+        return new PlatformSnapshot(
+                wallMs.getAsLong(), "example", MACHINES.getFirst(), cluster.status(atS), machines);
     }
 
-    private VirtualIpPart address(String machine) {
+    private VirtualIpStatus address(String machine) {
         boolean holds = machine.equals(master);
-        return new VirtualIpPart(
+        return new VirtualIpStatus(
                 "VI_1",
                 holds ? "MASTER" : "BACKUP",
                 holds ? 110 : 100,
@@ -93,59 +93,59 @@ public final class FakePlatform implements Platform {
                 masterSinceMs);
     }
 
-    private List<MonitorPart> monitored(double atS) {
-        List<MonitorPart> parts = new ArrayList<>();
-        boolean down = FakeProxies.frailIsDown(atS);
+    private List<MonitorStatus> monitored(double atS) {
+        List<MonitorStatus> statuses = new ArrayList<>();
+        boolean down = FakeProxies.failingServerIsDown(atS);
         for (String name : List.of("shop/http", "mail/smtp", "databases/sql", "balancers/ping")) {
-            String order = monitors.getOrDefault(name, "");
-            boolean frail = name.startsWith("shop") && down;
-            parts.add(
-                    new MonitorPart(
+            String setting = monitors.getOrDefault(name, "");
+            boolean failing = name.startsWith("shop") && down;
+            statuses.add(
+                    new MonitorStatus(
                             name.substring(0, name.indexOf('/')),
                             name.substring(name.indexOf('/') + 1),
-                            order.equals("DISABLE") ? "disabled" : frail ? "down" : "up",
-                            frail ? "shop-07: Connection refused" : "",
-                            beginMs,
-                            order.startsWith("by ") ? order.substring(3) : ""));
+                            setting.equals("DISABLE") ? "disabled" : failing ? "down" : "up",
+                            failing ? "shop-07: Connection refused" : "",
+                            startMs,
+                            setting.startsWith("by ") ? setting.substring(3) : ""));
         }
-        return parts;
+        return statuses;
     }
 
     @Override
-    public synchronized Outcome act(Action action, String author) {
-        acts.add(action);
+    public synchronized ActionOutcome act(Action action, String author) {
+        actions.add(action);
         return switch (action) {
-            case Action.OfNode(String node, Action.NodeVerb verb) -> cluster.order(node, verb);
+            case Action.OfNode(String node, Action.NodeVerb verb) -> cluster.apply(node, verb);
             case Action.OfResource(String id, Action.ResourceVerb verb, Optional<String> toNode) ->
-                    cluster.order(id, verb, toNode);
+                    cluster.apply(id, verb, toNode);
             case Action.OfServer(
                             Optional<String> machine,
                             String backend,
                             String server,
                             Action.ServerVerb verb) -> {
-                proxies.order(machine.map(List::of).orElse(BALANCERS), backend, server, verb);
-                yield new Outcome(true, backend + "/" + server + ": " + verb);
+                proxies.setState(machine.map(List::of).orElse(BALANCERS), backend, server, verb);
+                yield new ActionOutcome(true, backend + "/" + server + ": " + verb);
             }
             case Action.Weight(
                             Optional<String> machine,
                             String backend,
                             String server,
                             int weight) -> {
-                proxies.weigh(machine.map(List::of).orElse(BALANCERS), backend, server, weight);
-                yield new Outcome(true, backend + "/" + server + ": weight " + weight);
+                proxies.setWeight(machine.map(List::of).orElse(BALANCERS), backend, server, weight);
+                yield new ActionOutcome(true, backend + "/" + server + ": weight " + weight);
             }
             case Action.Membership change ->
-                    new Outcome(true, change.backend() + ": " + change.verb() + change.arguments());
+                    new ActionOutcome(true, change.backend() + ": " + change.verb() + change.arguments());
             case Action.HandOver(String name) -> {
                 master = BALANCERS.get(1 - BALANCERS.indexOf(master));
                 masterSinceMs = wallMs.getAsLong();
-                yield new Outcome(true, master + " has " + name + " now.");
+                yield new ActionOutcome(true, master + " has " + name + " now.");
             }
             case Action.OfMonitor(String group, String service, MonitorVerb verb) -> {
                 monitors.put(
                         group + "/" + service,
                         verb == MonitorVerb.ACKNOWLEDGE ? "by " + author : verb.name());
-                yield new Outcome(true, group + "/" + service + ": " + verb);
+                yield new ActionOutcome(true, group + "/" + service + ": " + verb);
             }
         };
     }
@@ -181,14 +181,14 @@ public final class FakePlatform implements Platform {
     }
 
     @Override
-    public Outcome check(DocumentName document, String text) {
+    public ActionOutcome check(DocumentName document, String text) {
         return FakeDocuments.check(text);
     }
 
     @Override
-    public synchronized Outcome apply(
-            List<DocumentName> names, int seen, String text, String author, String why) {
-        return documents.apply(names, seen, text, author, why, wallMs.getAsLong());
+    public synchronized ActionOutcome apply(
+            List<DocumentName> names, int baseVersion, String text, String author, String why) {
+        return documents.apply(names, baseVersion, text, author, why, wallMs.getAsLong());
     }
 
     @Override

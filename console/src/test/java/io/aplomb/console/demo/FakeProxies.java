@@ -1,11 +1,11 @@
 package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.Action.ServerVerb;
-import io.aplomb.api.platform.ProxyPart;
-import io.aplomb.api.platform.ProxyPart.BackendPart;
-import io.aplomb.api.platform.ProxyPart.FrontendPart;
-import io.aplomb.api.platform.ProxyPart.ServerPart;
-import io.aplomb.api.platform.ProxyPart.Traffic;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.FrontendStatus;
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.ProxyStatus.Traffic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.Optional;
 final class FakeProxies {
 
     /** Identifies the server that fails. */
-    static final String FRAIL_BACKEND = "shop";
+    static final String FAILING_BACKEND = "shop";
 
     /** Identifies the server that fails. */
-    static final String FRAIL_SERVER = "shop-07";
+    static final String FAILING_SERVER = "shop-07";
 
     private static final List<String> BACKENDS =
             List.of(
@@ -37,32 +37,32 @@ final class FakeProxies {
     private static final int MINUTE_S = 60;
     private static final int DIES_S = 30;
     private static final int BACK_S = 45;
-    private static final Traffic NOTHING = new Traffic(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    private static final Traffic NO_TRAFFIC = new Traffic(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Keyed by machine, backend and server. */
-    private final Map<List<String>, ServerVerb> orders = new HashMap<>();
+    private final Map<List<String>, ServerVerb> states = new HashMap<>();
 
     private final Map<List<String>, Integer> weights = new HashMap<>();
 
-    static boolean frailIsDown(double atS) {
+    static boolean failingServerIsDown(double atS) {
         double second = atS % MINUTE_S;
         return second >= DIES_S && second < BACK_S;
     }
 
-    void order(List<String> machines, String backend, String server, ServerVerb verb) {
-        machines.forEach(machine -> orders.put(List.of(machine, backend, server), verb));
+    void setState(List<String> machines, String backend, String server, ServerVerb verb) {
+        machines.forEach(machine -> states.put(List.of(machine, backend, server), verb));
     }
 
-    void weigh(List<String> machines, String backend, String server, int weight) {
+    void setWeight(List<String> machines, String backend, String server, int weight) {
         machines.forEach(machine -> weights.put(List.of(machine, backend, server), weight));
     }
 
-    ProxyPart on(String machine, double atS) {
-        List<BackendPart> backends = new ArrayList<>();
+    ProxyStatus on(String machine, double atS) {
+        List<BackendStatus> backends = new ArrayList<>();
         for (String name : BACKENDS) {
             backends.add(backend(machine, name, atS));
         }
-        return new ProxyPart(
+        return new ProxyStatus(
                 1_200 + machine.length(),
                 List.of("/etc/haproxy/haproxy.cfg"),
                 (long) atS,
@@ -74,18 +74,18 @@ final class FakeProxies {
                 backends);
     }
 
-    private static FrontendPart frontend(
+    private static FrontendStatus frontend(
             String machine, String name, String mode, double rate, double atS) {
-        return new FrontendPart(name, mode, "OPEN", Wave.of(machine + name, rate).traffic(atS));
+        return new FrontendStatus(name, mode, "OPEN", Wave.of(machine + name, rate).traffic(atS));
     }
 
-    private BackendPart backend(String machine, String name, double atS) {
-        List<ServerPart> servers = new ArrayList<>();
+    private BackendStatus backend(String machine, String name, double atS) {
+        List<ServerStatus> servers = new ArrayList<>();
         for (int i = 1; i <= SERVERS; i++) {
             servers.add(server(machine, name, name + (i < 10 ? "-0" : "-") + i, i, atS));
         }
         boolean up = servers.stream().anyMatch(server -> server.status().startsWith("UP"));
-        return new BackendPart(
+        return new BackendStatus(
                 name,
                 name.equals("mail") ? "tcp" : "http",
                 up ? "UP" : "DOWN",
@@ -95,11 +95,11 @@ final class FakeProxies {
                 servers);
     }
 
-    private ServerPart server(String machine, String backend, String name, int number, double atS) {
+    private ServerStatus server(String machine, String backend, String name, int number, double atS) {
         List<String> key = List.of(machine, backend, name);
-        boolean dead = name.equals(FRAIL_SERVER) && frailIsDown(atS);
+        boolean dead = name.equals(FAILING_SERVER) && failingServerIsDown(atS);
         String status =
-                Optional.ofNullable(orders.get(key))
+                Optional.ofNullable(states.get(key))
                         .map(
                                 verb ->
                                         switch (verb) {
@@ -109,7 +109,7 @@ final class FakeProxies {
                                         })
                         .orElse("UP");
         boolean up = status.equals("UP") && !dead;
-        return new ServerPart(
+        return new ServerStatus(
                 name,
                 "10.1." + BACKENDS.indexOf(backend) + "." + (10 + number) + ":8080",
                 dead ? "DOWN" : status,
@@ -118,8 +118,8 @@ final class FakeProxies {
                 number == SERVERS,
                 0,
                 dead ? (long) (atS % MINUTE_S) - DIES_S : (long) atS,
-                (long) (atS / MINUTE_S) * (name.equals(FRAIL_SERVER) ? BACK_S - DIES_S : 0),
+                (long) (atS / MINUTE_S) * (name.equals(FAILING_SERVER) ? BACK_S - DIES_S : 0),
                 5 + number,
-                up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NOTHING);
+                up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NO_TRAFFIC);
     }
 }

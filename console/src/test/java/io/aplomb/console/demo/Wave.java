@@ -1,14 +1,14 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.api.platform.ProxyPart.Traffic;
+import io.aplomb.api.platform.ProxyStatus.Traffic;
 
 /** Sinusoidal fake traffic. Counters are the integral of the rate, so all metrics are consistent at any time. @param meanRate requests per second @param periodS the period in seconds */
 record Wave(double meanRate, double periodS, double phase) {
 
-    private static final double SWING = 0.4;
+    private static final double AMPLITUDE = 0.4;
     private static final int REQUEST_BYTES = 700;
-    private static final int ANSWER_BYTES = 14_000;
-    private static final int ONE_ERROR_OF = 5_000;
+    private static final int RESPONSE_BYTES = 14_000;
+    private static final int REQUESTS_PER_ERROR = 5_000;
 
     /** Returns a wave whose period and phase are derived from a name. */
     static Wave of(String name, double meanRate) {
@@ -22,21 +22,21 @@ record Wave(double meanRate, double periodS, double phase) {
 
     /** Returns the traffic at the given number of seconds after the start. */
     Traffic traffic(double atS) {
-        double rate = meanRate * (1 + SWING * Math.sin(angle(atS)));
+        double rate = meanRate * (1 + AMPLITUDE * Math.sin(angle(atS)));
         double turn = periodS / (2 * Math.PI);
         long requests =
                 Math.round(
-                        meanRate * (atS + SWING * turn * (Math.cos(phase) - Math.cos(angle(atS)))));
+                        meanRate * (atS + AMPLITUDE * turn * (Math.cos(phase) - Math.cos(angle(atS)))));
         return new Traffic(
                 Math.round(rate / 20),
                 Math.round(rate / 3),
                 requests,
                 Math.round(rate),
                 requests * REQUEST_BYTES,
-                requests * ANSWER_BYTES,
-                requests / ONE_ERROR_OF,
-                requests / (2 * ONE_ERROR_OF),
+                requests * RESPONSE_BYTES,
+                requests / REQUESTS_PER_ERROR,
+                requests / (2 * REQUESTS_PER_ERROR),
                 requests / 300,
-                requests / ONE_ERROR_OF);
+                requests / REQUESTS_PER_ERROR);
     }
 }

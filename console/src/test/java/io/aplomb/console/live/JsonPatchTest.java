@@ -18,7 +18,7 @@ class JsonPatchTest {
     private static final List<String> NAMES = List.of("name", "a", "b/c", "d~1", "");
 
     @Test
-    void patch_makesTheSecondTreeOfTheFirst() {
+    void patch_transformsTheFirstTreeIntoTheSecond() {
         for (int seed = 0; seed < TREES; seed++) {
             Random random = new Random(seed);
             JsonElement before = tree(random, DEPTH);
@@ -33,7 +33,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void serverThatIsGone_costsOneOperation() {
+    void removedServer_isOneOperation() {
         assertThat(
                         patch(
                                 "[{'name':'a','x':1},{'name':'b'},{'name':'c'}]",
@@ -42,7 +42,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void figuresThatAllChanged_areOneOperation() {
+    void allMetricsChanged_isOneOperation() {
         String before =
                 "{'name':'a','traffic':{'in':1,'out':1,'errors':1},'address':'a server far away'}";
         assertThat(patch(before, before.replace(":1", ":2")))

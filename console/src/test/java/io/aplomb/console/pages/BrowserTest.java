@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import io.aplomb.console.Console;
 import io.aplomb.console.RunningConsole;
-import io.aplomb.console.Settings;
+import io.aplomb.console.ConsoleSettings;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
 import io.aplomb.testkit.Chromium;
@@ -50,7 +50,7 @@ class BrowserTest {
     @TempDir private static Path profile;
     private static Chromium browser;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private RunningConsole console;
 
     @BeforeAll
@@ -68,9 +68,9 @@ class BrowserTest {
     @BeforeEach
     void start() throws IOException {
         // Each test uses its own port, so pages share no browser storage.
-        console = RunningConsole.start(folder.resolve("console"), platform);
+        console = RunningConsole.start(directory.resolve("console"), platform);
         browser.go(address());
-        browser.forget();
+        browser.deleteCookies();
         browser.go(address());
         browser.await("Token");
         browser.problems();
@@ -92,7 +92,7 @@ class BrowserTest {
     }
 
     @Test
-    void stranger_isToldWhyHeStaysOutside() throws IOException {
+    void invalidToken_showsTheReason() throws IOException {
         browser.fill("input[name=token]", "guess");
         browser.press("Log in");
         browser.until("a reason", () -> !browser.text("[role=alert]").isBlank());
@@ -104,7 +104,7 @@ class BrowserTest {
     }
 
     @Test
-    void linkOfTheStart_logsInOnce() throws IOException {
+    void invitationLink_logsInOnce() throws IOException {
         String link = address() + console.invitation();
         browser.go(link);
         browser.await("All is well");
@@ -116,7 +116,7 @@ class BrowserTest {
     }
 
     @Test
-    void deadServer_isSeenWithoutAsking() throws IOException {
+    void failedServer_appearsWithoutReload() throws IOException {
         logIn(Role.ADMIN);
         nowMs.addAndGet(DEAD_MS);
         browser.await("shop/shop-07 is down; 9 of 10 servers are up");
@@ -139,7 +139,7 @@ class BrowserTest {
         browser.key(Keys.ENTER);
         browser.until("a question", () -> browser.text("dialog h2").equals("Drain shop/shop-03?"));
         assertThat(browser.text("dialog")).contains("9 other servers of shop keep serving");
-        assertThat(platform.acts()).as("before confirmation").isEmpty();
+        assertThat(platform.actions()).as("before confirmation").isEmpty();
         browser.key(Keys.ENTER);
         browser.until("the outcome", () -> browser.text("dialog [role=status]").contains("Done"));
         browser.key(Keys.ENTER);
@@ -150,7 +150,7 @@ class BrowserTest {
     }
 
     @Test
-    void viewer_seesAllAndIsOfferedNothing() {
+    void viewer_seesEverythingButNoActions() {
         logIn(Role.VIEWER);
         assertThat(browser.texts("nav a")).contains("Statistics").doesNotContain("Logs", "Access");
         browser.pressIn("table", "balancer-1");
@@ -160,7 +160,7 @@ class BrowserTest {
     }
 
     @Test
-    void configuration_isCheckedAppliedAndTakenBack() throws IOException {
+    void configuration_isCheckedAppliedAndRolledBack() throws IOException {
         logIn(Role.ADMIN);
         browser.go(address() + "#/configuration/balancer-1/haproxy.cfg");
         browser.until("its text", () -> draft().contains("balance roundrobin"));
@@ -202,14 +202,14 @@ class BrowserTest {
     }
 
     @Test
-    void lostConsole_isSaidAndComesBackByItself() throws IOException {
+    void lostConnection_isShownAndReconnects() throws IOException {
         logIn(Role.ADMIN);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), console.port());
         console.close();
         browser.await("The connection to the console is lost.");
         assertThat(browser.text("h1")).isEqualTo("The current status is unknown");
         var settings =
-                new Settings(address, Optional.empty(), folder.resolve("console"), List.of());
+                new ConsoleSettings(address, Optional.empty(), directory.resolve("console"), List.of());
         try (Console _ = Console.start(settings, platform)) {
             browser.until(
                     "the platform or the login form",
@@ -220,10 +220,10 @@ class BrowserTest {
     }
 
     @Test
-    void everyPage_canBeReadByEverybody() throws IOException {
+    void everyPage_isAccessible() throws IOException {
         logIn(Role.ADMIN);
         nowMs.addAndGet(DEAD_MS);
-        String complaints = script("accessible.js");
+        String violations = script("accessible.js");
         for (var theme : Map.of("light", 1440, "dark", 500).entrySet()) {
             browser.run("localStorage.setItem('aplomb-theme', '" + theme.getKey() + "')");
             browser.resize(theme.getValue(), 900);
@@ -232,7 +232,7 @@ class BrowserTest {
                 browser.go(address() + "#/" + page);
                 browser.until(page, () -> !browser.texts("main." + name(page)).isEmpty());
                 browser.until("answers", () -> browser.texts(".waiting").isEmpty());
-                assertThat((List<?>) browser.run(complaints)).as("%s, %s", page, theme).isEmpty();
+                assertThat((List<?>) browser.run(violations)).as("%s, %s", page, theme).isEmpty();
             }
         }
         assertThat(browser.problems()).isEmpty();
@@ -250,7 +250,7 @@ class BrowserTest {
     }
 
     @Test
-    void language_followsTheBrowserUntilSomebodyChooses() throws IOException {
+    void language_followsTheBrowserUntilChosen() throws IOException {
         logIn(Role.ADMIN);
         browser.press("Français");
         browser.await("Tout va bien");
@@ -260,7 +260,7 @@ class BrowserTest {
     }
 
     @Test
-    void dialog_beforeItsClosingIsTold_isOpenedOnlyByWhatIsShownNext() {
+    void dialog_beforeItsCloseEvent_reopensOnlyForNewContent() {
         Object seen =
                 browser.run(
                         """
@@ -280,7 +280,7 @@ class BrowserTest {
 
     /** Uses seeded random texts with few distinct lines. */
     @Test
-    void differences_leadFromOneTextToTheOther() {
+    void diff_transformsOneTextIntoTheOther() {
         Object wrong =
                 browser.run(
                         """

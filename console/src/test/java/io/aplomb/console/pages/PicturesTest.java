@@ -6,7 +6,7 @@ import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
 import io.aplomb.testkit.Chromium;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
@@ -32,19 +32,19 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "only who changes the pages needs new pictures")
 class PicturesTest {
 
-    private static final int MOST_BYTES = 150_000;
+    private static final int MAX_BYTES = 150_000;
 
     /** A time at which the fake platform's server shop-07 is down. */
     private static final long DEAD_MS = 35_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void pictures_areMadeAnew() throws IOException {
+    void screenshots_areRegenerated() throws IOException {
         var nowMs = new AtomicLong(System.currentTimeMillis() - DEAD_MS);
         var platform = new FakePlatform(nowMs::get);
-        try (var console = RunningConsole.start(folder.resolve("console"), platform);
-                Chromium browser = Chromium.start(folder.resolve("browser"))) {
+        try (var console = RunningConsole.start(directory.resolve("console"), platform);
+                Chromium browser = Chromium.start(directory.resolve("browser"))) {
             String place = "http://127.0.0.1:" + console.port() + "/";
             browser.resize(1280, 860);
             browser.go(place);
@@ -53,15 +53,15 @@ class PicturesTest {
             browser.pressIn("table", "balancer-1");
             browser.pressIn("dialog footer", "Standby");
             browser.await("Put balancer-1 on standby?");
-            keep(browser, "console-question");
+            save(browser, "console-question");
             browser.pressIn("dialog footer", "Cancel");
 
             nowMs.addAndGet(DEAD_MS);
             browser.await("shop/shop-07 is down");
-            keep(browser, "console-platform");
+            save(browser, "console-platform");
             browser.press("Français");
             browser.await("Un service utilisé est en panne");
-            keep(browser, "console-plateforme");
+            save(browser, "console-plateforme");
             browser.press("English");
 
             browser.go(place + "#/configuration/balancer-1/haproxy.cfg");
@@ -74,28 +74,28 @@ class PicturesTest {
                     """);
             browser.press("Apply");
             browser.await("Apply haproxy.cfg?");
-            keep(browser, "console-apply");
+            save(browser, "console-apply");
 
             browser.run("localStorage.setItem('aplomb-theme', 'dark')");
             browser.go(place);
             browser.go(place + "#/availability");
             browser.await("What the classes mean");
-            keep(browser, "console-availability");
+            save(browser, "console-availability");
         }
     }
 
-    private void keep(Chromium browser, String name) throws IOException {
-        Path shot = folder.resolve(name + ".png");
-        browser.photograph(shot);
+    private void save(Chromium browser, String name) throws IOException {
+        Path shot = directory.resolve(name + ".png");
+        browser.screenshot(shot);
         String wanted = System.getenv().getOrDefault("APLOMB_PICTURES", "");
-        Path target = ProjectFolder.root().resolve(wanted).resolve(name + ".png").normalize();
+        Path target = ProjectDirectory.root().resolve(wanted).resolve(name + ".png").normalize();
         var _ = Files.createDirectories(target.getParent());
-        write(fewColours(ImageIO.read(new ByteArrayInputStream(Files.readAllBytes(shot)))), target);
-        assertThat(Files.size(target)).as(name).isLessThan(MOST_BYTES);
+        write(toPalette(ImageIO.read(new ByteArrayInputStream(Files.readAllBytes(shot)))), target);
+        assertThat(Files.size(target)).as(name).isLessThan(MAX_BYTES);
     }
 
     /** Reduces the image to its 256 most frequent colours; pages have few apart from antialiasing. */
-    private static BufferedImage fewColours(BufferedImage image) {
+    private static BufferedImage toPalette(BufferedImage image) {
         int[] pixels =
                 image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
         Map<Integer, Integer> counts = new HashMap<>();

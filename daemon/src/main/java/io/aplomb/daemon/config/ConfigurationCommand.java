@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
@@ -27,17 +27,17 @@ public final class ConfigurationCommand {
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    private final Documents documents;
-    private final String person;
+    private final ConfigDocuments documents;
+    private final String user;
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
 
-    /** @param person the calling user, for the history */
+    /** @param user the calling user, for the history */
     public ConfigurationCommand(
-            Documents documents, String person, InputStream in, PrintStream out, PrintStream err) {
+            ConfigDocuments documents, String user, InputStream in, PrintStream out, PrintStream err) {
         this.documents = documents;
-        this.person = person;
+        this.user = user;
         this.in = in;
         this.out = out;
         this.err = err;
@@ -49,14 +49,14 @@ public final class ConfigurationCommand {
     }
 
     /** Runs a subcommand. Returns 1 if it is refused or fails. */
-    public int run(ParseResult words) {
-        if (!words.hasSubcommand()) {
+    public int run(ParseResult arguments) {
+        if (!arguments.hasSubcommand()) {
             throw new ParameterException(
-                    words.commandSpec().commandLine(), "Name a command, one of those below.");
+                    arguments.commandSpec().commandLine(), "Name a command, one of those below.");
         }
-        ParseResult command = words.subcommand();
+        ParseResult command = arguments.subcommand();
         try {
-            return carryOut(command, new ArrayList<>(command.matchedPositionalValue(0, List.of())));
+            return execute(command, new ArrayList<>(command.matchedPositionalValue(0, List.of())));
         } catch (IOException refused) {
             err.println("aplomb configuration: " + refused.getMessage());
             return FAILED;
@@ -65,29 +65,29 @@ public final class ConfigurationCommand {
         }
     }
 
-    private int carryOut(ParseResult command, List<String> words) throws IOException {
+    private int execute(ParseResult command, List<String> arguments) throws IOException {
         List<String> machines = command.matchedOptionValue(ConfigurationSpec.ON, List.of());
         String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
         return switch (command.commandSpec().name()) {
             case ConfigurationSpec.LIST -> list();
             case ConfigurationSpec.SHOW -> {
-                Optional<Integer> version = version(words);
-                out.print(documents.text(one(machines, words, ""), version));
+                Optional<Integer> version = version(arguments);
+                out.print(documents.text(singleTarget(machines, arguments, ""), version));
                 yield OK;
             }
             case ConfigurationSpec.HISTORY -> {
-                out.print(DocumentTable.versions(documents.versions(one(machines, words, ""))));
+                out.print(DocumentTable.versions(documents.versions(singleTarget(machines, arguments, ""))));
                 yield OK;
             }
-            case ConfigurationSpec.DIFF -> diff(machines, words);
-            case ConfigurationSpec.CHECK -> check(machines, words);
+            case ConfigurationSpec.DIFF -> diff(machines, arguments);
+            case ConfigurationSpec.CHECK -> check(machines, arguments);
             case ConfigurationSpec.APPLY -> {
-                String file = words.removeFirst();
-                int seen = command.matchedOptionValue(ConfigurationSpec.SEEN, Change.WHATEVER);
-                List<DocumentName> places = places(machines, words, file);
-                yield tell(documents.apply(places, seen, read(file), person, why));
+                String file = arguments.removeFirst();
+                int baseVersion = command.matchedOptionValue(ConfigurationSpec.SEEN, ConfigChange.ANY_VERSION);
+                List<DocumentName> targets = resolveTargets(machines, arguments, file);
+                yield report(documents.apply(targets, baseVersion, read(file), user, why));
             }
-            case ConfigurationSpec.ROLL_BACK -> rollBack(machines, words, why);
+            case ConfigurationSpec.ROLL_BACK -> rollBack(machines, arguments, why);
             default -> throw new IllegalStateException("unhandled subcommand");
         };
     }
@@ -102,10 +102,10 @@ public final class ConfigurationCommand {
         return OK;
     }
 
-    private int diff(List<String> machines, List<String> words) throws IOException {
-        Optional<Integer> last = version(words);
-        Optional<Integer> first = version(words);
-        DocumentName document = one(machines, words, "");
+    private int diff(List<String> machines, List<String> arguments) throws IOException {
+        Optional<Integer> last = version(arguments);
+        Optional<Integer> first = version(arguments);
+        DocumentName document = singleTarget(machines, arguments, "");
         List<Version> versions = documents.versions(document);
         int current = versions.getFirst().number();
         int after = first.isPresent() ? last.orElse(current) : current;
@@ -123,12 +123,12 @@ public final class ConfigurationCommand {
         return OK;
     }
 
-    private int check(List<String> machines, List<String> words) throws IOException {
-        String file = words.removeFirst();
+    private int check(List<String> machines, List<String> arguments) throws IOException {
+        String file = arguments.removeFirst();
         String text = read(file);
         int code = OK;
-        for (DocumentName document : places(machines, words, file)) {
-            Outcome outcome = documents.check(document, text);
+        for (DocumentName document : resolveTargets(machines, arguments, file)) {
+            ActionOutcome outcome = documents.check(document, text);
             out.println(document.machine() + (outcome.done() ? " would take it." : " refuses it:"));
             if (!outcome.text().isEmpty()) {
                 out.println(outcome.text());
@@ -145,60 +145,60 @@ public final class ConfigurationCommand {
         return code;
     }
 
-    private int rollBack(List<String> machines, List<String> words, String why) throws IOException {
+    private int rollBack(List<String> machines, List<String> arguments, String why) throws IOException {
         int version =
-                version(words).orElseThrow(() -> new IOException("name a version: see history"));
-        List<DocumentName> places = places(machines, words, "");
-        String text = documents.text(places.getFirst(), Optional.of(version));
+                version(arguments).orElseThrow(() -> new IOException("name a version: see history"));
+        List<DocumentName> targets = resolveTargets(machines, arguments, "");
+        String text = documents.text(targets.getFirst(), Optional.of(version));
         String reason = "back to version " + version + (why.isEmpty() ? "" : ": " + why);
-        return tell(documents.apply(places, Change.WHATEVER, text, person, reason));
+        return report(documents.apply(targets, ConfigChange.ANY_VERSION, text, user, reason));
     }
 
-    private int tell(Outcome outcome) {
+    private int report(ActionOutcome outcome) {
         (outcome.done() ? out : err).println(outcome.text());
         return outcome.done() ? OK : FAILED;
     }
 
     /** Removes and returns the last argument if it is a number. */
-    private static Optional<Integer> version(List<String> words) {
-        if (words.isEmpty() || !words.getLast().matches("[0-9]{1,9}")) {
+    private static Optional<Integer> version(List<String> arguments) {
+        if (arguments.isEmpty() || !arguments.getLast().matches("[0-9]{1,9}")) {
             return Optional.empty();
         }
-        return Optional.of(Integer.valueOf(words.removeLast()));
+        return Optional.of(Integer.valueOf(arguments.removeLast()));
     }
 
-    private DocumentName one(List<String> machines, List<String> words, String file)
+    private DocumentName singleTarget(List<String> machines, List<String> arguments, String file)
             throws IOException {
-        List<DocumentName> places = places(machines, words, file);
-        if (places.size() > 1) {
+        List<DocumentName> targets = resolveTargets(machines, arguments, file);
+        if (targets.size() > 1) {
             throw new IOException("one machine at a time");
         }
-        return places.getFirst();
+        return targets.getFirst();
     }
 
-    /** Resolves the target document on each machine. @param words the document name, if the user gave one @param file the file to apply, whose name is the default document name */
-    private List<DocumentName> places(List<String> machines, List<String> words, String file)
+    /** Resolves the target document on each machine. @param arguments the document name, if the user gave one @param file the file to apply, whose name is the default document name */
+    private List<DocumentName> resolveTargets(List<String> machines, List<String> arguments, String file)
             throws IOException {
-        if (words.size() > 1) {
-            throw new IOException("'%s' is not a version".formatted(words.getLast()));
+        if (arguments.size() > 1) {
+            throw new IOException("'%s' is not a version".formatted(arguments.getLast()));
         }
-        List<Optional<String>> asked = new ArrayList<>();
-        machines.forEach(machine -> asked.add(Optional.of(machine)));
-        if (asked.isEmpty()) {
-            asked.add(Optional.empty());
+        List<Optional<String>> requested = new ArrayList<>();
+        machines.forEach(machine -> requested.add(Optional.of(machine)));
+        if (requested.isEmpty()) {
+            requested.add(Optional.empty());
         }
-        List<DocumentName> places = new ArrayList<>();
-        for (Optional<String> machine : asked) {
-            places.add(place(documents.documents(machine), words, file));
+        List<DocumentName> targets = new ArrayList<>();
+        for (Optional<String> machine : requested) {
+            targets.add(resolveTarget(documents.documents(machine), arguments, file));
         }
-        return places;
+        return targets;
     }
 
-    private static DocumentName place(List<Document> there, List<String> words, String file)
+    private static DocumentName resolveTarget(List<Document> available, List<String> arguments, String file)
             throws IOException {
-        List<DocumentName> all = there.stream().map(Document::name).toList();
+        List<DocumentName> all = available.stream().map(Document::name).toList();
         String wanted =
-                words.isEmpty() ? String.valueOf(Path.of(file).getFileName()) : words.getFirst();
+                arguments.isEmpty() ? String.valueOf(Path.of(file).getFileName()) : arguments.getFirst();
         for (DocumentName each : all) {
             if (each.name().equals(wanted)) {
                 return each;
@@ -207,12 +207,12 @@ public final class ConfigurationCommand {
         if (all.isEmpty()) {
             throw new IOException("no process runs there that has a configuration");
         }
-        if (words.isEmpty() && all.size() == 1) {
+        if (arguments.isEmpty() && all.size() == 1) {
             return all.getFirst();
         }
         String names = String.join(", ", all.stream().map(DocumentName::name).toList());
         throw new IOException(
-                words.isEmpty()
+                arguments.isEmpty()
                         ? "name one of " + names
                         : "%s has no '%s'; there are: %s"
                                 .formatted(all.getFirst().machine(), wanted, names));
@@ -220,7 +220,7 @@ public final class ConfigurationCommand {
 
     private String read(String file) throws IOException {
         try {
-            return Texts.text(
+            return DocumentEncoding.decode(
                     file.equals("-") ? in.readAllBytes() : Files.readAllBytes(Path.of(file)));
         } catch (NoSuchFileException absent) {
             throw new IOException(file + ": there is no such file", absent);

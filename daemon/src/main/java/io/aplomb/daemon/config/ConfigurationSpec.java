@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.host.text.Options;
+import io.aplomb.host.text.CliOptions;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -86,18 +86,18 @@ final class ConfigurationSpec {
         all.addSubcommand(command.name(), command);
     }
 
-    private static CommandSpec command(String name, String about, String arity, String words) {
+    private static CommandSpec command(String name, String about, String arity, String label) {
         CommandSpec command = failing(CommandSpec.create().name(name));
         command.usageMessage().description(about);
-        command.addOption(Options.help());
-        if (!words.isEmpty()) {
+        command.addOption(CliOptions.help());
+        if (!label.isEmpty()) {
             command.addPositional(
                     PositionalParamSpec.builder()
                             .index("0..*")
                             .arity(arity)
                             .type(List.class)
                             .auxiliaryTypes(String.class)
-                            .paramLabel(words)
+                            .paramLabel(label)
                             .build());
         }
         return command;
@@ -116,7 +116,7 @@ final class ConfigurationSpec {
     }
 
     private static CommandSpec why(CommandSpec command) {
-        return command.addOption(Options.text("-m", WHY, "WHY", "The reason to record in the history."));
+        return command.addOption(CliOptions.text("-m", WHY, "WHY", "The reason to record in the history."));
     }
 
     private static CommandSpec failing(CommandSpec command) {

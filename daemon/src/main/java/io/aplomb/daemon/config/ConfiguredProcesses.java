@@ -1,9 +1,9 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
-import io.aplomb.host.control.Desks;
-import io.aplomb.host.control.ProcessPart;
-import io.aplomb.host.process.StateFolder;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.control.ControlSocketDirectory;
+import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -23,39 +23,39 @@ public final class ConfiguredProcesses {
     private ConfiguredProcesses() {}
 
     /** Returns the configuration documents of this machine. @param name the machine's name @param environment locates its processes and the history directory @throws IOException if there is no directory for histories */
-    public static Machine machine(String name, Map<String, String> environment) throws IOException {
+    public static MachineDocuments machine(String name, Map<String, String> environment) throws IOException {
         Path state =
-                StateFolder.of(environment)
+                StateLocation.of(environment)
                         .orElseThrow(
                                 () -> new IOException("no directory for histories: HOME is not set"));
         // Another user's process could name a file that its user may not read, and obtain it
         // through this process.
-        Desks desks = Desks.own(environment);
+        ControlSocketDirectory sockets = ControlSocketDirectory.ofCurrentUser(environment);
         return new LocalDocuments(
                 name,
                 state.resolve("documents"),
-                () -> find(desks),
+                () -> find(sockets),
                 CompletableFuture.delayedExecutor(
                         FileDocument.TIME_TO_CONFIRM.toMillis(), TimeUnit.MILLISECONDS),
                 InstantSource.system());
     }
 
-    private static List<Serving> find(Desks desks) {
-        List<Serving> found = new ArrayList<>();
-        for (ProcessPart process : desks.parts()) {
+    private static List<ConfiguredProcess> find(ControlSocketDirectory sockets) {
+        List<ConfiguredProcess> found = new ArrayList<>();
+        for (ProcessStatusReport process : sockets.statuses()) {
             String language = LANGUAGES.get(process.component());
             if (language != null) {
                 found.add(
-                        new Serving(
+                        new ConfiguredProcess(
                                 language,
                                 process.configuration().stream().map(Path::of).toList(),
-                                new AtDesk(desks, process.component(), process.processId())));
+                                new ControlSocketProcess(sockets, process.component(), process.processId())));
             }
         }
         return found;
     }
 
-    private record AtDesk(Desks desks, String component, long processId) implements Holder {
+    private record ControlSocketProcess(ControlSocketDirectory sockets, String component, long processId) implements ReloadableProcess {
 
         @Override
         public String name() {
@@ -63,13 +63,13 @@ public final class ConfiguredProcesses {
         }
 
         @Override
-        public Outcome check(Path file, byte[] octets) throws IOException {
-            return desks.check(processId, file, octets);
+        public ActionOutcome check(Path file, byte[] content) throws IOException {
+            return sockets.check(processId, file, content);
         }
 
         @Override
-        public Outcome reload() throws IOException {
-            return desks.reload(processId);
+        public ActionOutcome reload() throws IOException {
+            return sockets.reload(processId);
         }
     }
 }

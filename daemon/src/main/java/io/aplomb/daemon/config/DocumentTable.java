@@ -17,7 +17,7 @@ final class DocumentTable {
                     .withZone(ZoneId.systemDefault());
 
     /** The author shown for changes made outside Aplomb. */
-    private static final String NOBODY = "-";
+    private static final String NO_AUTHOR = "-";
 
     private DocumentTable() {}
 
@@ -44,7 +44,7 @@ final class DocumentTable {
         return List.of(
                 String.valueOf(version.number()),
                 TIME.format(Instant.ofEpochMilli(version.atMs())),
-                version.author().isEmpty() ? NOBODY : version.author(),
+                version.author().isEmpty() ? NO_AUTHOR : version.author(),
                 version.why());
     }
 

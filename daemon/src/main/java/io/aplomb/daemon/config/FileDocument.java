@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,21 +36,21 @@ final class FileDocument {
 
     private final Path file;
     private final String language;
-    private final List<Holder> holders;
-    private final History history;
-    private final Disk disk;
+    private final List<ReloadableProcess> processes;
+    private final VersionHistory history;
+    private final AtomicFileOperations disk;
     private final InstantSource clock;
 
     FileDocument(
             Path file,
             String language,
-            List<Holder> holders,
-            History history,
-            Disk disk,
+            List<ReloadableProcess> processes,
+            VersionHistory history,
+            AtomicFileOperations disk,
             InstantSource clock) {
         this.file = file;
         this.language = language;
-        this.holders = List.copyOf(holders);
+        this.processes = List.copyOf(processes);
         this.history = history;
         this.disk = disk;
         this.clock = clock;
@@ -63,93 +63,93 @@ final class FileDocument {
 
     /** Returns the active version. */
     Version current() throws IOException {
-        return look().version();
+        return refresh().version();
     }
 
     /** Returns all versions, newest first. */
     List<Version> versions() throws IOException {
-        Entry _ = look();
-        return history.entries().stream().map(Entry::version).toList();
+        HistoryEntry _ = refresh();
+        return history.entries().stream().map(HistoryEntry::version).toList();
     }
 
     /** Returns the text of a version, or of the active one. */
     String text(Optional<Integer> version) throws IOException {
-        return Texts.text(history.octets(version.isPresent() ? version.get() : look().number()));
+        return DocumentEncoding.decode(history.content(version.isPresent() ? version.get() : refresh().number()));
     }
 
     /** Validates a text without applying it. */
-    Outcome check(String text) throws IOException {
-        return check(Texts.octets(text, history.octets(look().number())));
+    ActionOutcome check(String text) throws IOException {
+        return check(DocumentEncoding.encode(text, history.content(refresh().number())));
     }
 
-    private Outcome check(byte[] octets) throws IOException {
-        List<String> remarks = new ArrayList<>();
-        for (Holder holder : holders) {
-            Outcome outcome = holder.check(file, octets);
+    private ActionOutcome check(byte[] content) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        for (ReloadableProcess process : processes) {
+            ActionOutcome outcome = process.check(file, content);
             if (!outcome.done()) {
                 return outcome;
             }
-            if (!remarks.contains(outcome.text())) {
-                remarks.add(outcome.text());
+            if (!warnings.contains(outcome.text())) {
+                warnings.add(outcome.text());
             }
         }
-        return new Outcome(true, lines(remarks));
+        return new ActionOutcome(true, lines(warnings));
     }
 
     /** Returns the active version, after rolling back an expired change and recording any external edit as a new version. */
-    private Entry look() throws IOException {
-        Optional<Entry> pending = history.pending();
+    private HistoryEntry refresh() throws IOException {
+        Optional<HistoryEntry> pending = history.pending();
         if (pending.isPresent() && pending.get().untilMs() <= clock.millis()) {
             LOG.warn(
                     "{}: the change by {} was not confirmed in time and is taken back",
                     file,
                     pending.get().author());
-            takeBack(pending.get());
+            rollBack(pending.get());
             pending = Optional.empty();
         }
-        Optional<Entry> newest = history.newest();
+        Optional<HistoryEntry> newest = history.newest();
         if (pending.isPresent() && newest.isPresent()) {
             return newest.get();
         }
-        byte[] octets;
+        byte[] content;
         try {
-            octets = Files.readAllBytes(file);
+            content = Files.readAllBytes(file);
         } catch (NoSuchFileException gone) {
             // The running processes still use the last version, from which the file can be
             // restored.
             return newest.orElseThrow(() -> new IOException(file + " is not there", gone));
         }
-        if (newest.isPresent() && Arrays.equals(octets, history.octets(newest.get().number()))) {
+        if (newest.isPresent() && Arrays.equals(content, history.content(newest.get().number()))) {
             return newest.get();
         }
-        Entry found =
-                Entry.byOthers(
-                        newest.map(Entry::number).orElse(0) + 1,
+        HistoryEntry found =
+                HistoryEntry.external(
+                        newest.map(HistoryEntry::number).orElse(0) + 1,
                         Files.getLastModifiedTime(file).toMillis());
-        history.add(found, octets);
+        history.add(found, content);
         return found;
     }
 
     /** Activates a text, or leaves everything unchanged. */
-    Begun begin(Change change) throws IOException {
-        byte[] former = history.octets(look().number());
-        byte[] octets = Texts.octets(change.text(), former);
-        Outcome checked = check(octets);
+    PrepareResult begin(ConfigChange change) throws IOException {
+        byte[] previous = history.content(refresh().number());
+        byte[] content = DocumentEncoding.encode(change.text(), previous);
+        ActionOutcome checked = check(content);
         if (!checked.done()) {
-            return Begun.refused(checked.text());
+            return PrepareResult.refused(checked.text());
         }
         // Refresh again, because the check takes time.
-        Entry current = look();
-        Optional<String> objection = objection(change, current);
-        if (objection.isPresent()) {
-            return Begun.refused(objection.get());
+        HistoryEntry current = refresh();
+        Optional<String> conflict = conflict(change, current);
+        if (conflict.isPresent()) {
+            return PrepareResult.refused(conflict.get());
         }
-        if (Arrays.equals(octets, history.octets(current.number()))) {
-            Outcome outcome = reload(checked.text());
-            return new Begun(outcome.done(), false, outcome.text());
+        if (Arrays.equals(content, history.content(current.number()))) {
+            ActionOutcome outcome = reload(checked.text());
+            return new PrepareResult(outcome.done(), false, outcome.text());
         }
-        Entry next =
-                new Entry(
+        HistoryEntry next =
+                new HistoryEntry(
                         current.number() + 1,
                         clock.millis(),
                         change.author(),
@@ -157,19 +157,19 @@ final class FileDocument {
                         change.id(),
                         clock.millis() + TIME_TO_CONFIRM.toMillis(),
                         change.machines());
-        history.prepare(next, octets);
-        return putInForce(next, octets, checked.text());
+        history.prepare(next, content);
+        return activate(next, content, checked.text());
     }
 
     /** Returns the conflict with another user's change, if there is one. */
-    private Optional<String> objection(Change change, Entry current) throws IOException {
-        Optional<Entry> other = history.pending();
+    private Optional<String> conflict(ConfigChange change, HistoryEntry current) throws IOException {
+        Optional<HistoryEntry> other = history.pending();
         if (other.isPresent()) {
             return Optional.of(
                     "%s is being changed by %s; try again in a minute"
                             .formatted(file, other.get().author()));
         }
-        if (change.seen() == Change.WHATEVER || change.seen() == current.number()) {
+        if (change.seen() == ConfigChange.ANY_VERSION || change.seen() == current.number()) {
             return Optional.empty();
         }
         String author = current.author().isEmpty() ? "" : " by " + current.author();
@@ -179,69 +179,69 @@ final class FileDocument {
                         + " again");
     }
 
-    private Begun putInForce(Entry next, byte[] octets, String remarks) throws IOException {
-        Outcome outcome;
+    private PrepareResult activate(HistoryEntry next, byte[] content, String warnings) throws IOException {
+        ActionOutcome outcome;
         try {
-            disk.write(file, octets);
-            outcome = reload(remarks);
+            disk.write(file, content);
+            outcome = reload(warnings);
         } catch (IOException failed) {
-            outcome = new Outcome(false, reason(failed));
+            outcome = new ActionOutcome(false, reason(failed));
         }
         if (!outcome.done()) {
-            takeBack(next);
+            rollBack(next);
         }
-        return new Begun(outcome.done(), outcome.done(), outcome.text());
+        return new PrepareResult(outcome.done(), outcome.done(), outcome.text());
     }
 
     /** Reloads every process that uses the file, stopping at the first failure. */
-    private Outcome reload(String remarks) throws IOException {
-        for (Holder holder : holders) {
-            Outcome outcome = holder.reload();
+    private ActionOutcome reload(String warnings) throws IOException {
+        for (ReloadableProcess process : processes) {
+            ActionOutcome outcome = process.reload();
             if (!outcome.done()) {
-                return new Outcome(
-                        false, "%s did not take it: %s".formatted(holder.name(), outcome.text()));
+                return new ActionOutcome(
+                        false, "%s did not take it: %s".formatted(process.name(), outcome.text()));
             }
         }
-        return new Outcome(true, remarks);
+        return new ActionOutcome(true, warnings);
     }
 
     /** Commits or rolls back a pending change. Idempotent. */
-    Outcome end(String change, boolean keep) throws IOException {
-        Optional<Entry> pending = history.pending().filter(entry -> entry.change().equals(change));
+    ActionOutcome end(String change, boolean keep) throws IOException {
+        Optional<HistoryEntry> pending = history.pending().filter(entry -> entry.change().equals(change));
         if (pending.isEmpty()) {
             // A repeated request, for example because the first response was lost.
             boolean kept =
                     history.newest().filter(entry -> entry.change().equals(change)).isPresent();
-            return new Outcome(
+            return new ActionOutcome(
                     kept == keep,
                     file + ": the change was not confirmed in time and has been taken back");
         }
         if (keep) {
             history.confirm(pending.get());
         } else {
-            takeBack(pending.get());
+            rollBack(pending.get());
         }
-        return new Outcome(true, "");
+        return new ActionOutcome(true, "");
     }
 
     /** Restores the previous content, unless the file has been edited since, and reloads. */
-    private void takeBack(Entry pending) throws IOException {
-        byte[] former = history.octets(pending.number() - 1);
+    private void rollBack(HistoryEntry pending) throws IOException {
+        byte[] previous = history.content(pending.number() - 1);
         if (!Files.exists(file)
-                || Arrays.equals(Files.readAllBytes(file), history.pendingOctets())) {
-            disk.write(file, former);
+                || Arrays.equals(Files.readAllBytes(file), history.pendingContent())) {
+            disk.write(file, previous);
         }
-        for (Holder holder : holders) {
+        for (ReloadableProcess process : processes) {
             try {
-                Outcome outcome = holder.reload();
+                ActionOutcome outcome = process.reload();
                 if (!outcome.done()) {
-                    LOG.warn("{} keeps its current configuration: {}", holder.name(), outcome.text());
+                    LOG.warn("{} keeps its current configuration: {}", process.name(), outcome.text());
                 }
             } catch (IOException gone) {
-                LOG.warn("{} does not answer: {}", holder.name(), gone.getMessage());
+                LOG.warn("{} does not answer: {}", process.name(), gone.getMessage());
             }
         }
-        history.forgetPending();
+        history.discardPending();
     }
 
     private static String reason(IOException failed) {

@@ -19,49 +19,49 @@ final class Histories {
     /** Far more than a machine needs; the least recently used history is evicted. */
     static final int MAX_HISTORIES = 100;
 
-    private final Path folder;
-    private final Disk disk;
+    private final Path directory;
+    private final AtomicFileOperations disk;
     private final InstantSource clock;
 
-    /** @param folder the parent directory; created if missing */
-    Histories(Path folder, Disk disk, InstantSource clock) throws IOException {
-        this.folder = folder;
+    /** @param directory the parent directory; created if missing */
+    Histories(Path directory, AtomicFileOperations disk, InstantSource clock) throws IOException {
+        this.directory = directory;
         this.disk = disk;
         this.clock = clock;
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder.toAbsolutePath().resolveSibling(""));
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory.toAbsolutePath().resolveSibling(""));
             // Configurations may contain passwords.
             Path _ =
                     Files.createDirectories(
-                            folder,
+                            directory,
                             PosixFilePermissions.asFileAttribute(
                                     PosixFilePermissions.fromString("rwx------")));
         }
     }
 
     /** Returns the history of a file. @param file an absolute path */
-    History of(Path file) throws IOException {
+    VersionHistory of(Path file) throws IOException {
         // The name keeps the directory recognizable; the hash separates files with the same name.
         UUID path = UUID.nameUUIDFromBytes(file.toString().getBytes(StandardCharsets.UTF_8));
-        Path own = folder.resolve(file.getFileName() + "-" + path);
+        Path own = directory.resolve(file.getFileName() + "-" + path);
         if (!Files.isDirectory(own)) {
-            makeRoom();
+            evictOldest();
             Files.createDirectory(own);
         }
         Files.setLastModifiedTime(own, FileTime.from(clock.instant()));
-        return new History(own, disk);
+        return new VersionHistory(own, disk);
     }
 
-    private void makeRoom() throws IOException {
-        List<Path> longestFirst;
-        try (Stream<Path> all = Files.list(folder)) {
-            longestFirst =
+    private void evictOldest() throws IOException {
+        List<Path> oldestFirst;
+        try (Stream<Path> all = Files.list(directory)) {
+            oldestFirst =
                     all.filter(Files::isDirectory)
                             .sorted(Comparator.comparingLong(each -> each.toFile().lastModified()))
                             .toList();
         }
-        int tooMany = longestFirst.size() + 1 - MAX_HISTORIES;
-        for (Path each : longestFirst.subList(0, Math.max(0, tooMany))) {
+        int tooMany = oldestFirst.size() + 1 - MAX_HISTORIES;
+        for (Path each : oldestFirst.subList(0, Math.max(0, tooMany))) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(each)) {
                 for (Path file : files) {
                     Files.delete(file);

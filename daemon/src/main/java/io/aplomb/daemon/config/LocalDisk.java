@@ -14,37 +14,37 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Atomic file operations on the local file system. */
-final class LocalDisk implements Disk {
+final class LocalDisk implements AtomicFileOperations {
 
     @Override
-    public void write(Path file, byte[] octets) throws IOException {
+    public void write(Path file, byte[] content) throws IOException {
         // Keep a symbolic link and replace its target.
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-        Path folder = folder(target);
+        Path directory = directory(target);
         // Hidden, so that it is not read as a configuration from a directory given with -f.
-        Path fresh = folder.resolve(".%s.aplomb-new".formatted(target.getFileName()));
+        Path temporary = directory.resolve(".%s.aplomb-new".formatted(target.getFileName()));
         try {
-            boolean _ = Files.deleteIfExists(fresh);
-            fill(fresh, octets);
+            boolean _ = Files.deleteIfExists(temporary);
+            writeAndSync(temporary, content);
             if (Files.exists(target)) {
-                copyRights(target, fresh);
+                copyOwnerAndMode(target, temporary);
             }
-            move(fresh, target);
+            move(temporary, target);
         } catch (FileSystemException refused) {
-            boolean _ = Files.deleteIfExists(fresh);
+            boolean _ = Files.deleteIfExists(temporary);
             throw refused;
         }
-        settle(folder);
+        syncDirectory(directory);
     }
 
-    private static void fill(Path fresh, byte[] octets) throws IOException {
+    private static void writeAndSync(Path temporary, byte[] content) throws IOException {
         try (FileChannel channel =
                 FileChannel.open(
-                        fresh,
+                        temporary,
                         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer rest = ByteBuffer.wrap(octets);
+            ByteBuffer rest = ByteBuffer.wrap(content);
             while (rest.hasRemaining()) {
                 int _ = channel.write(rest);
             }
@@ -52,24 +52,24 @@ final class LocalDisk implements Disk {
         }
     }
 
-    private static void copyRights(Path from, Path to) throws IOException {
-        PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
+    private static void copyOwnerAndMode(Path from, Path to) throws IOException {
+        PosixFileAttributes original = Files.readAttributes(from, PosixFileAttributes.class);
         PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
-        PosixFileAttributes given = view.readAttributes();
-        if (!given.owner().equals(wanted.owner())) {
-            view.setOwner(wanted.owner());
+        PosixFileAttributes current = view.readAttributes();
+        if (!current.owner().equals(original.owner())) {
+            view.setOwner(original.owner());
         }
-        if (!given.group().equals(wanted.group())) {
-            view.setGroup(wanted.group());
+        if (!current.group().equals(original.group())) {
+            view.setGroup(original.group());
         }
-        view.setPermissions(wanted.permissions());
+        view.setPermissions(original.permissions());
     }
 
-    private static void move(Path fresh, Path target) throws IOException {
+    private static void move(Path temporary, Path target) throws IOException {
         try {
             Path _ =
                     Files.move(
-                            fresh,
+                            temporary,
                             target,
                             StandardCopyOption.ATOMIC_MOVE,
                             StandardCopyOption.REPLACE_EXISTING);
@@ -88,24 +88,24 @@ final class LocalDisk implements Disk {
     @Override
     public void rename(Path from, Path to) throws IOException {
         move(from, to);
-        settle(folder(to));
+        syncDirectory(directory(to));
     }
 
     @Override
     public void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            settle(folder(file));
+            syncDirectory(directory(file));
         }
     }
 
-    private static Path folder(Path file) {
-        Path folder = file.toAbsolutePath().getParent();
-        return folder == null ? Path.of("/") : folder;
+    private static Path directory(Path file) {
+        Path directory = file.toAbsolutePath().getParent();
+        return directory == null ? Path.of("/") : directory;
     }
 
     /** Syncs a directory, which makes changes to its entries durable. */
-    private static void settle(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    private static void syncDirectory(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.console.backend.Platform.DocumentName;
 import io.aplomb.console.backend.Platform.Version;
@@ -22,30 +22,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The configuration documents of this machine's running processes. A file lock serializes all operations across processes. */
-final class LocalDocuments implements Machine {
+final class LocalDocuments implements MachineDocuments {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
 
     /** Shared by all instances, because a file lock is held by the whole process. */
-    private static final ReentrantLock ONE_AT_A_TIME = new ReentrantLock();
+    private static final ReentrantLock PROCESS_LOCK = new ReentrantLock();
 
     private final String name;
-    private final Path folder;
-    private final Supplier<List<Serving>> processes;
-    private final Executor later;
+    private final Path directory;
+    private final Supplier<List<ConfiguredProcess>> processes;
+    private final Executor delayedExecutor;
     private final InstantSource clock;
 
-    /** @param name the machine's name @param folder the history directory; created if missing @param processes finds the running processes @param later runs its tasks after {@link FileDocument#TIME_TO_CONFIRM} */
+    /** @param name the machine's name @param directory the history directory; created if missing @param processes finds the running processes @param delayedExecutor runs its tasks after {@link FileDocument#TIME_TO_CONFIRM} */
     LocalDocuments(
             String name,
-            Path folder,
-            Supplier<List<Serving>> processes,
-            Executor later,
+            Path directory,
+            Supplier<List<ConfiguredProcess>> processes,
+            Executor delayedExecutor,
             InstantSource clock) {
         this.name = name;
-        this.folder = folder;
+        this.directory = directory;
         this.processes = processes;
-        this.later = later;
+        this.delayedExecutor = delayedExecutor;
         this.clock = clock;
     }
 
@@ -56,7 +56,7 @@ final class LocalDocuments implements Machine {
 
     @Override
     public List<Document> documents() throws IOException {
-        return alone(
+        return withLock(
                 all -> {
                     List<Document> documents = new ArrayList<>();
                     for (Map.Entry<String, FileDocument> each : all.entrySet()) {
@@ -72,40 +72,40 @@ final class LocalDocuments implements Machine {
 
     @Override
     public List<Version> versions(String document) throws IOException {
-        return alone(all -> find(all, document).versions());
+        return withLock(all -> find(all, document).versions());
     }
 
     @Override
     public String text(String document, Optional<Integer> version) throws IOException {
-        return alone(all -> find(all, document).text(version));
+        return withLock(all -> find(all, document).text(version));
     }
 
     @Override
-    public Outcome check(String document, String text) throws IOException {
-        return alone(all -> find(all, document).check(text));
+    public ActionOutcome check(String document, String text) throws IOException {
+        return withLock(all -> find(all, document).check(text));
     }
 
     @Override
-    public Begun begin(String document, Change change) throws IOException {
-        Begun begun = alone(all -> find(all, document).begin(change));
-        if (begun.pending()) {
-            later.execute(() -> endForgotten(document));
+    public PrepareResult begin(String document, ConfigChange change) throws IOException {
+        PrepareResult result = withLock(all -> find(all, document).begin(change));
+        if (result.pending()) {
+            delayedExecutor.execute(() -> expirePending(document));
         }
-        return begun;
+        return result;
     }
 
     /** Rolls back a change whose initiator never finished it; any access to the document does so. */
-    private void endForgotten(String document) {
+    private void expirePending(String document) {
         try {
-            Version _ = alone(all -> find(all, document).current());
+            Version _ = withLock(all -> find(all, document).current());
         } catch (IOException gone) {
             LOG.warn("cannot determine whether the last change was confirmed: {}", gone.getMessage());
         }
     }
 
     @Override
-    public Outcome end(String document, String change, boolean keep) throws IOException {
-        return alone(all -> find(all, document).end(change, keep));
+    public ActionOutcome end(String document, String change, boolean keep) throws IOException {
+        return withLock(all -> find(all, document).end(change, keep));
     }
 
     private FileDocument find(Map<String, FileDocument> all, String document) throws IOException {
@@ -121,44 +121,44 @@ final class LocalDocuments implements Machine {
     }
 
     private interface Work<T> {
-        T with(Map<String, FileDocument> all) throws IOException;
+        T run(Map<String, FileDocument> all) throws IOException;
     }
 
-    private <T> T alone(Work<T> work) throws IOException {
-        ONE_AT_A_TIME.lock();
+    private <T> T withLock(Work<T> work) throws IOException {
+        PROCESS_LOCK.lock();
         try {
             LocalDisk disk = new LocalDisk();
-            Histories histories = new Histories(folder, disk, clock);
+            Histories histories = new Histories(directory, disk, clock);
             try (FileChannel file =
                             FileChannel.open(
-                                    folder.resolve("lock"),
+                                    directory.resolve("lock"),
                                     StandardOpenOption.CREATE,
                                     StandardOpenOption.WRITE);
                     FileLock _ = file.lock()) {
-                return work.with(all(histories, disk));
+                return work.run(all(histories, disk));
             }
         } finally {
-            ONE_AT_A_TIME.unlock();
+            PROCESS_LOCK.unlock();
         }
     }
 
-    private Map<String, FileDocument> all(Histories histories, Disk disk) throws IOException {
-        Map<Path, List<Serving>> byFile = new LinkedHashMap<>();
-        for (Serving process : processes.get()) {
+    private Map<String, FileDocument> all(Histories histories, AtomicFileOperations disk) throws IOException {
+        Map<Path, List<ConfiguredProcess>> byFile = new LinkedHashMap<>();
+        for (ConfiguredProcess process : processes.get()) {
             for (Path file : process.files()) {
                 byFile.computeIfAbsent(file.normalize(), _ -> new ArrayList<>()).add(process);
             }
         }
         Map<String, FileDocument> all = new LinkedHashMap<>();
-        for (Map.Entry<String, Path> each : Names.of(byFile.keySet()).entrySet()) {
+        for (Map.Entry<String, Path> each : DocumentNames.of(byFile.keySet()).entrySet()) {
             Path file = each.getValue();
-            List<Serving> holders = byFile.getOrDefault(file, List.of());
+            List<ConfiguredProcess> users = byFile.getOrDefault(file, List.of());
             all.put(
                     each.getKey(),
                     new FileDocument(
                             file,
-                            holders.getFirst().language(),
-                            holders.stream().map(Serving::holder).toList(),
+                            users.getFirst().language(),
+                            users.stream().map(ConfiguredProcess::process).toList(),
                             histories.of(file),
                             disk,
                             clock));

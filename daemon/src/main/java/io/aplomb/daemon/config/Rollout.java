@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,66 +13,66 @@ import java.util.function.LongSupplier;
 final class Rollout {
 
     /** The latest time to commit. It ensures that no machine rolls back on its timeout while others commit. */
-    private static final long LATEST_MS = FileDocument.TIME_TO_CONFIRM.toMillis() / 2;
+    private static final long COMMIT_DEADLINE_MS = FileDocument.TIME_TO_CONFIRM.toMillis() / 2;
 
     /** Commit attempts for a machine that does not respond. */
-    private static final int TRIES = 3;
+    private static final int COMMIT_ATTEMPTS = 3;
 
-    private final List<Place> places;
-    private final Change change;
+    private final List<Target> targets;
+    private final ConfigChange change;
     private final LongSupplier clockMs;
 
     /** The targets on which the change may be active and must be committed or rolled back. */
-    private final List<Place> begun = new ArrayList<>();
+    private final List<Target> prepared = new ArrayList<>();
 
     /** The version expected on each target, so that no text is replaced that the user has not seen. */
-    private final Map<Place, Integer> expected = new HashMap<>();
+    private final Map<Target, Integer> expected = new HashMap<>();
 
-    private final List<String> remarks = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** A document on a machine. */
-    record Place(Machine machine, String document) {
+    record Target(MachineDocuments machine, String document) {
         String name() {
             return machine.name();
         }
     }
 
     /** @param change its base version refers to the first target @param clockMs a monotonic clock */
-    Rollout(List<Place> places, Change change, LongSupplier clockMs) {
-        this.places = List.copyOf(places);
+    Rollout(List<Target> targets, ConfigChange change, LongSupplier clockMs) {
+        this.targets = List.copyOf(targets);
         this.change = change;
         this.clockMs = clockMs;
     }
 
-    Outcome run() {
+    ActionOutcome run() {
         Optional<String> refusal = refusal();
         if (refusal.isPresent()) {
-            return new Outcome(false, refusal.get());
+            return new ActionOutcome(false, refusal.get());
         }
         long startMs = clockMs.getAsLong();
-        for (Place place : places) {
-            Optional<String> trouble = begin(place);
-            if (trouble.isPresent()) {
-                return takeBack(place.name() + ": " + trouble.get());
+        for (Target target : targets) {
+            Optional<String> error = begin(target);
+            if (error.isPresent()) {
+                return rollBack(target.name() + ": " + error.get());
             }
         }
-        return clockMs.getAsLong() - startMs > LATEST_MS
-                ? takeBack("It took too long to reload all machines.")
-                : keep();
+        return clockMs.getAsLong() - startMs > COMMIT_DEADLINE_MS
+                ? rollBack("It took too long to reload all machines.")
+                : commitAll();
     }
 
     /** Validates the text on all targets and returns their objections; empty if all accept it. */
     private Optional<String> refusal() {
         List<String> refusals = new ArrayList<>();
-        for (Place place : places) {
+        for (Target target : targets) {
             try {
-                expected.put(place, expected(place));
-                Outcome outcome = place.machine().check(place.document(), change.text());
+                expected.put(target, expected(target));
+                ActionOutcome outcome = target.machine().check(target.document(), change.text());
                 if (!outcome.done()) {
-                    refusals.add(place.name() + " refuses it:\n" + outcome.text());
+                    refusals.add(target.name() + " refuses it:\n" + outcome.text());
                 }
-            } catch (IOException silent) {
-                refusals.add(place.name() + ": " + silent.getMessage());
+            } catch (IOException unreachable) {
+                refusals.add(target.name() + ": " + unreachable.getMessage());
             }
         }
         return refusals.isEmpty()
@@ -81,39 +81,39 @@ final class Rollout {
     }
 
     /** Activates the text on a target. Returns the error, or empty on success. */
-    private Optional<String> begin(Place place) {
+    private Optional<String> begin(Target target) {
         try {
-            Change due = change.seeing(expected.getOrDefault(place, change.seen()));
+            ConfigChange targetChange = change.withBaseVersion(expected.getOrDefault(target, change.seen()));
             // Record it first: if the response is lost, the change may still be active.
-            begun.add(place);
-            Begun answer = place.machine().begin(place.document(), due);
-            if (!answer.pending()) {
-                begun.remove(place);
+            prepared.add(target);
+            PrepareResult result = target.machine().begin(target.document(), targetChange);
+            if (!result.pending()) {
+                prepared.remove(target);
             }
-            if (!answer.done()) {
-                return Optional.of(answer.text());
+            if (!result.done()) {
+                return Optional.of(result.text());
             }
-            if (!answer.text().isEmpty() && !remarks.contains(answer.text())) {
-                remarks.add(answer.text());
+            if (!result.text().isEmpty() && !warnings.contains(result.text())) {
+                warnings.add(result.text());
             }
             return Optional.empty();
-        } catch (IOException silent) {
-            return Optional.of(String.valueOf(silent.getMessage()));
+        } catch (IOException unreachable) {
+            return Optional.of(String.valueOf(unreachable.getMessage()));
         }
     }
 
-    private int expected(Place place) throws IOException {
-        Place first = places.getFirst();
-        if (change.seen() == Change.WHATEVER || place.equals(first)) {
+    private int expected(Target target) throws IOException {
+        Target first = targets.getFirst();
+        if (change.seen() == ConfigChange.ANY_VERSION || target.equals(first)) {
             return change.seen();
         }
-        int current = newest(place);
-        String there = place.machine().text(place.document(), Optional.of(current));
+        int current = newest(target);
+        String targetText = target.machine().text(target.document(), Optional.of(current));
         // If the first target has changed in the meantime, it will refuse the change and name the
         // author.
         if (newest(first) != change.seen()
-                || there.equals(change.text())
-                || there.equals(
+                || targetText.equals(change.text())
+                || targetText.equals(
                         first.machine().text(first.document(), Optional.of(change.seen())))) {
             return current;
         }
@@ -123,58 +123,58 @@ final class Rollout {
                         + " replace");
     }
 
-    private static int newest(Place place) throws IOException {
-        return place.machine().versions(place.document()).getFirst().number();
+    private static int newest(Target target) throws IOException {
+        return target.machine().versions(target.document()).getFirst().number();
     }
 
-    private Outcome takeBack(String reason) {
+    private ActionOutcome rollBack(String reason) {
         List<String> lines = new ArrayList<>(List.of("Nothing was changed. " + reason));
-        for (Place place : begun.reversed()) {
+        for (Target target : prepared.reversed()) {
             try {
-                Outcome _ = place.machine().end(place.document(), change.id(), false);
-            } catch (IOException silent) {
+                ActionOutcome _ = target.machine().end(target.document(), change.id(), false);
+            } catch (IOException unreachable) {
                 lines.add(
                         "%s does not answer; if it has taken the change, it takes it back by itself"
-                                        .formatted(place.name())
+                                        .formatted(target.name())
                                 + " within a minute.");
             }
         }
-        return new Outcome(false, String.join("\n", lines));
+        return new ActionOutcome(false, String.join("\n", lines));
     }
 
-    private Outcome keep() {
+    private ActionOutcome commitAll() {
         List<String> lines = new ArrayList<>();
-        for (Place place : begun) {
-            kept(place).ifPresent(lines::add);
+        for (Target target : prepared) {
+            commit(target).ifPresent(lines::add);
         }
         boolean done = lines.isEmpty();
         if (done) {
             lines.add(
                     "In force on "
-                            + String.join(", ", places.stream().map(Place::name).toList())
+                            + String.join(", ", targets.stream().map(Target::name).toList())
                             + ".");
         }
-        lines.addAll(remarks);
-        return new Outcome(done, String.join("\n", lines));
+        lines.addAll(warnings);
+        return new ActionOutcome(done, String.join("\n", lines));
     }
 
     /** Commits the change on a target. Returns the error, or empty on success. */
-    private Optional<String> kept(Place place) {
+    private Optional<String> commit(Target target) {
         String reason = "";
-        for (int i = 0; i < TRIES; i++) {
+        for (int i = 0; i < COMMIT_ATTEMPTS; i++) {
             try {
-                Outcome outcome = place.machine().end(place.document(), change.id(), true);
+                ActionOutcome outcome = target.machine().end(target.document(), change.id(), true);
                 return outcome.done()
                         ? Optional.empty()
-                        : Optional.of(place.name() + ": " + outcome.text());
-            } catch (IOException silent) {
-                reason = String.valueOf(silent.getMessage());
+                        : Optional.of(target.name() + ": " + outcome.text());
+            } catch (IOException unreachable) {
+                reason = String.valueOf(unreachable.getMessage());
             }
         }
         return Optional.of(
                 ("%s no longer responds, and rolls the change back by itself within a"
  + " minute, while the")
-                                .formatted(place.name())
+                                .formatted(target.name())
                         + " others have it: "
                         + reason);
     }

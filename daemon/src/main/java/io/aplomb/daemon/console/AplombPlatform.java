@@ -1,25 +1,25 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.api.platform.Action;
-import io.aplomb.api.platform.ClusterPart;
-import io.aplomb.api.platform.ClusterPart.NodePart;
-import io.aplomb.api.platform.MachinePart;
-import io.aplomb.api.platform.Outcome;
-import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
-import io.aplomb.daemon.config.Documents;
-import io.aplomb.daemon.config.Machine;
-import io.aplomb.daemon.config.MachineWords;
-import io.aplomb.doctor.Machines;
-import io.aplomb.host.control.Desks;
+import io.aplomb.daemon.config.ConfigDocuments;
+import io.aplomb.daemon.config.MachineDocuments;
+import io.aplomb.daemon.config.ConfigRpc;
+import io.aplomb.doctor.RemoteMachines;
+import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
-import io.aplomb.host.control.RunFolder;
-import io.aplomb.host.control.ThisMachine;
-import io.aplomb.host.control.Together;
+import io.aplomb.host.control.RuntimeDirectory;
+import io.aplomb.host.control.LocalStatusCache;
+import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.monitoring.report.Measurements;
+import io.aplomb.monitoring.report.AvailabilityReports;
 import io.aplomb.monitoring.timeline.Timelines;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,101 +48,101 @@ public final class AplombPlatform implements Platform {
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Long enough for another machine to take over a virtual IP. */
-    private static final Duration DEED = Duration.ofSeconds(40);
+    private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(40);
 
     /** Years of availability data amount to a megabyte or two. */
-    private static final Duration READING = Duration.ofSeconds(10);
+    private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(10);
 
     private final Map<String, String> environment;
     private final String self;
-    private final PlatformLine line;
-    private final ClusterDeeds cluster;
+    private final NodeClient nodeClient;
+    private final ClusterActions cluster;
     private final MachineServices services;
-    private final ThisMachine machine;
-    private final Documents documents;
-    private final Diagnosis diagnosis;
-    private @Nullable Picture last;
+    private final LocalStatusCache machine;
+    private final ConfigDocuments documents;
+    private final FindingsCache diagnosis;
+    private @Nullable PlatformSnapshot last;
     private long lastNs;
 
     /** @param environment locates this machine's processes and its daemon */
     public AplombPlatform(Map<String, String> environment) {
-        this(environment, new DaemonLine(environment));
+        this(environment, new DaemonNodeClient(environment));
     }
 
-    private AplombPlatform(Map<String, String> environment, PlatformLine line) {
+    private AplombPlatform(Map<String, String> environment, NodeClient nodeClient) {
         this.environment = Map.copyOf(environment);
         this.self = EventJournal.nodeName(environment);
-        this.line = line;
-        this.cluster = new ClusterDeeds(line);
-        this.services = Services.of(environment);
-        this.machine = new ThisMachine(self, environment);
+        this.nodeClient = nodeClient;
+        this.cluster = new ClusterActions(nodeClient);
+        this.services = ConsoleRpcServices.of(environment);
+        this.machine = new LocalStatusCache(self, environment);
         this.documents =
-                new Documents(
+                new ConfigDocuments(
                         this::machines,
                         warning -> LOG.warn("{}", warning),
                         () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        this.diagnosis = new Diagnosis(environment, self, machines(_ -> true, this::askPresent));
+        this.diagnosis = new FindingsCache(environment, self, machines(_ -> true, this::askIfReachable));
     }
 
     /** Returns the platform of a lab, whose machines' files this process can access without running on any of them. @param machines supplies the machines that are currently running */
-    public static AplombPlatform seen(Supplier<List<SeenMachine>> machines, SeenEvents events) {
+    public static AplombPlatform ofLab(Supplier<List<LabNodeView>> machines, LabEventSource events) {
         return new AplombPlatform(
-                Map.of(EventJournal.NODE, NO_MACHINE, RunFolder.VARIABLE, RunFolder.OFF),
-                new SeenLine(machines, events));
+                Map.of(EventJournal.NODE, NO_MACHINE, RuntimeDirectory.VARIABLE, RuntimeDirectory.OFF),
+                new LabNodeClient(machines, events));
     }
 
     /** Returns access to the other machines, for callers that send their own requests. */
-    public Machines others() {
+    public RemoteMachines others() {
         return machines(name -> !name.equals(self), this::ask);
     }
 
-    private Machines machines(Predicate<String> wanted, Way way) {
-        return new Machines() {
+    private RemoteMachines machines(Predicate<String> filter, Transport transport) {
+        return new RemoteMachines() {
             @Override
             public List<String> names() throws IOException {
-                return picture().machines().stream().map(MachinePart::name).filter(wanted).toList();
+                return snapshot().machines().stream().map(MachineStatus::name).filter(filter).toList();
             }
 
             @Override
-            public String ask(String name, List<String> question) throws IOException {
-                return way.ask(name, question);
+            public String ask(String name, List<String> request) throws IOException {
+                return transport.ask(name, request);
             }
         };
     }
 
-    private interface Way {
-        String ask(String name, List<String> question) throws IOException;
+    private interface Transport {
+        String ask(String name, List<String> request) throws IOException;
     }
 
     @Override
-    public synchronized Picture picture() throws IOException {
-        Picture known = last;
+    public synchronized PlatformSnapshot snapshot() throws IOException {
+        PlatformSnapshot known = last;
         if (known != null && System.nanoTime() - lastNs < FRESH_NS) {
             return known;
         }
-        Optional<Picture> told = line.picture();
-        Picture fresh =
-                told.isPresent()
-                        ? told.get()
-                        : new Picture(
+        Optional<PlatformSnapshot> fromDaemon = nodeClient.snapshot();
+        PlatformSnapshot fresh =
+                fromDaemon.isPresent()
+                        ? fromDaemon.get()
+                        : new PlatformSnapshot(
                                 System.currentTimeMillis(),
                                 self,
                                 self,
                                 null,
-                                List.of(machine.part()));
+                                List.of(machine.status()));
         last = fresh;
         lastNs = System.nanoTime();
         return fresh;
     }
 
     /** Discards cached status, so that the next query shows the effect of an action. */
-    private synchronized void forget() {
+    private synchronized void invalidate() {
         last = null;
-        machine.forget();
+        machine.invalidate();
     }
 
     @Override
-    public Outcome act(Action action, String author) throws IOException {
+    public ActionOutcome act(Action action, String author) throws IOException {
         try {
             return switch (action) {
                 case Action.OfNode node -> act(node, author);
@@ -155,104 +155,104 @@ public final class AplombPlatform implements Platform {
                         actOnMachines(action, author);
             };
         } finally {
-            forget();
+            invalidate();
         }
     }
 
     /** Validates the node name before using it as a command argument. */
-    private Outcome act(Action.OfNode action, String author) throws IOException {
+    private ActionOutcome act(Action.OfNode action, String author) throws IOException {
         return nodes().anyMatch(action.node()::equals)
-                ? cluster.carryOut(ClusterDeeds.words(action), author)
-                : new Outcome(false, "there is no node '%s'".formatted(action.node()));
+                ? cluster.execute(ClusterActions.arguments(action), author)
+                : new ActionOutcome(false, "there is no node '%s'".formatted(action.node()));
     }
 
-    private Outcome act(Action.OfResource action, String author) throws IOException {
+    private ActionOutcome act(Action.OfResource action, String author) throws IOException {
         Optional<String> node = action.toNode();
         if (resources().noneMatch(action.resource()::equals)) {
-            return new Outcome(false, "there is no resource '%s'".formatted(action.resource()));
+            return new ActionOutcome(false, "there is no resource '%s'".formatted(action.resource()));
         }
         if (node.isPresent() && nodes().noneMatch(node.get()::equals)) {
-            return new Outcome(false, "there is no node '%s'".formatted(node.get()));
+            return new ActionOutcome(false, "there is no node '%s'".formatted(node.get()));
         }
-        return cluster.carryOut(ClusterDeeds.words(action), author);
+        return cluster.execute(ClusterActions.arguments(action), author);
     }
 
     private Stream<String> nodes() throws IOException {
-        ClusterPart part = picture().cluster();
-        return part == null ? Stream.empty() : part.nodes().stream().map(NodePart::name);
+        ClusterOverview status = snapshot().cluster();
+        return status == null ? Stream.empty() : status.nodes().stream().map(NodeStatus::name);
     }
 
     private Stream<String> resources() throws IOException {
-        ClusterPart part = picture().cluster();
-        return part == null
+        ClusterOverview status = snapshot().cluster();
+        return status == null
                 ? Stream.empty()
-                : part.resources().stream()
+                : status.resources().stream()
                         .flatMap(each -> Stream.of(each.id(), each.group()))
                         .filter(name -> !name.isEmpty());
     }
 
-    private Outcome actOnMachines(Action action, String author) throws IOException {
-        List<String> machines = Addressees.of(action, picture());
-        List<String> question = List.of(MachineServices.ACT, PlatformJson.write(action), author);
-        List<Callable<Outcome>> questions = new ArrayList<>();
+    private ActionOutcome actOnMachines(Action action, String author) throws IOException {
+        List<String> machines = ActionTargets.of(action, snapshot());
+        List<String> request = List.of(MachineServices.ACT, PlatformJson.write(action), author);
+        List<Callable<ActionOutcome>> calls = new ArrayList<>();
         for (String each : machines) {
-            questions.add(() -> outcome(each, action, ask(each, question)));
+            calls.add(() -> outcome(each, action, ask(each, request)));
         }
-        List<Optional<Outcome>> answers = Together.ask(questions, DEED);
-        List<Outcome> outcomes = new ArrayList<>();
+        List<Optional<ActionOutcome>> responses = ParallelCalls.invokeAll(calls, ACTION_TIMEOUT);
+        List<ActionOutcome> outcomes = new ArrayList<>();
         for (int i = 0; i < machines.size(); i++) {
             String name = machines.get(i);
             outcomes.add(
-                    answers.get(i)
-                            .orElseGet(() -> new Outcome(false, name + " did not answer in time")));
+                    responses.get(i)
+                            .orElseGet(() -> new ActionOutcome(false, name + " did not answer in time")));
         }
-        return Desks.together(outcomes)
-                .orElseGet(() -> new Outcome(false, Addressees.nobody(action)));
+        return ControlSocketDirectory.combine(outcomes)
+                .orElseGet(() -> new ActionOutcome(false, ActionTargets.noTargetMessage(action)));
     }
 
-    private static Outcome outcome(String machine, Action action, String answer)
+    private static ActionOutcome outcome(String machine, Action action, String answer)
             throws IOException {
         if (answer.isEmpty()) {
-            return new Outcome(false, machine + ": " + Addressees.nobody(action));
+            return new ActionOutcome(false, machine + ": " + ActionTargets.noTargetMessage(action));
         }
-        Outcome outcome = PlatformJson.read(answer, Outcome.class);
-        return new Outcome(outcome.done(), machine + ": " + outcome.text());
+        ActionOutcome outcome = PlatformJson.read(answer, ActionOutcome.class);
+        return new ActionOutcome(outcome.done(), machine + ": " + outcome.text());
     }
 
-    /** Sends a request to the {@link Services} of this or another machine. @throws IOException with a message for the operator, if there is no response */
-    String ask(String name, List<String> question) throws IOException {
-        return name.equals(self) ? services.answer(question) : line.ask(name, question);
+    /** Sends a request to the {@link ConsoleRpcServices} of this or another machine. @throws IOException with a message for the operator, if there is no response */
+    String ask(String name, List<String> request) throws IOException {
+        return name.equals(self) ? services.handle(request) : nodeClient.ask(name, request);
     }
 
     /** Like {@link #ask}, but fails at once if the machine is known to be unreachable. */
-    private String askPresent(String name, List<String> question) throws IOException {
-        for (MachinePart part : picture().machines()) {
-            if (part.name().equals(name) && !part.reachable()) {
+    private String askIfReachable(String name, List<String> request) throws IOException {
+        for (MachineStatus status : snapshot().machines()) {
+            if (status.name().equals(name) && !status.reachable()) {
                 throw new IOException(name + " does not answer");
             }
         }
-        return ask(name, question);
+        return ask(name, request);
     }
 
     @Override
     public String incidents(Duration since) throws IOException {
-        Optional<String> all = line.events();
+        Optional<String> all = nodeClient.events();
         String lines = all.isPresent() ? all.get() : EventHistory.lines(environment);
         return Timelines.json(lines, System.currentTimeMillis() - since.toMillis());
     }
 
     @Override
     public String availability(Duration since) throws IOException {
-        return Measurements.json(ledgers(), since, System.currentTimeMillis());
+        return AvailabilityReports.json(ledgers(), since, System.currentTimeMillis());
     }
 
     /** Returns the availability ledgers of all machines that respond. @throws IOException if the machines cannot be listed */
     public List<String> ledgers() throws IOException {
-        List<Callable<String>> questions = new ArrayList<>();
-        for (MachinePart each : picture().machines()) {
-            questions.add(() -> ask(each.name(), List.of(Services.LEDGER)));
+        List<Callable<String>> calls = new ArrayList<>();
+        for (MachineStatus each : snapshot().machines()) {
+            calls.add(() -> ask(each.name(), List.of(ConsoleRpcServices.LEDGER)));
         }
-        return Together.ask(questions, READING).stream().flatMap(Optional::stream).toList();
+        return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream().flatMap(Optional::stream).toList();
     }
 
     @Override
@@ -276,31 +276,31 @@ public final class AplombPlatform implements Platform {
     }
 
     @Override
-    public Outcome check(DocumentName document, String text) throws IOException {
+    public ActionOutcome check(DocumentName document, String text) throws IOException {
         return documents.check(document, text);
     }
 
     @Override
-    public Outcome apply(
-            List<DocumentName> places, int seen, String text, String author, String why)
+    public ActionOutcome apply(
+            List<DocumentName> targets, int baseVersion, String text, String author, String why)
             throws IOException {
-        return documents.apply(places, seen, text, author, why);
+        return documents.apply(targets, baseVersion, text, author, why);
     }
 
     /** Returns configuration access for every machine. Calls to unreachable ones fail at once. */
-    private List<Machine> machines() throws IOException {
-        List<Machine> machines = new ArrayList<>();
-        for (MachinePart part : picture().machines()) {
-            String name = part.name();
-            machines.add(MachineWords.at(name, words -> askPresent(name, question(words))));
+    private List<MachineDocuments> machines() throws IOException {
+        List<MachineDocuments> machines = new ArrayList<>();
+        for (MachineStatus status : snapshot().machines()) {
+            String name = status.name();
+            machines.add(ConfigRpc.remote(name, arguments -> askIfReachable(name, configRequest(arguments))));
         }
         return machines;
     }
 
-    private static List<String> question(List<String> words) {
-        List<String> question = new ArrayList<>(List.of(MachineWords.NAME));
-        question.addAll(words);
-        return question;
+    private static List<String> configRequest(List<String> arguments) {
+        List<String> request = new ArrayList<>(List.of(ConfigRpc.NAME));
+        request.addAll(arguments);
+        return request;
     }
 
     /** Returns the name of this machine. */
@@ -309,7 +309,7 @@ public final class AplombPlatform implements Platform {
     }
 
     /** Returns the configurations of all machines. */
-    public Documents configurations() {
+    public ConfigDocuments configurations() {
         return documents;
     }
 

@@ -9,8 +9,8 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
-/** The TLS certificate that the console presents. @param about a notice to print at startup; may be empty */
-record ConsoleCertificate(SSLContext context, String about) {
+/** The TLS certificate that the console presents. @param notice a notice to print at startup; may be empty */
+record ConsoleCertificate(SSLContext context, String notice) {
 
     /** Loads a certificate and key from a PEM file. */
     static ConsoleCertificate of(Path file) throws IOException {
@@ -22,8 +22,8 @@ record ConsoleCertificate(SSLContext context, String about) {
     }
 
     /** Returns a self-signed certificate, which is generated on first use and stored in the directory. */
-    static ConsoleCertificate own(Path folder) throws IOException {
-        HostIdentity identity = HostIdentity.of(folder);
+    static ConsoleCertificate selfSigned(Path directory) throws IOException {
+        HostIdentity identity = HostIdentity.of(directory);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             KeyManager key = ClusterTls.keyManager(identity.key(), identity.certificate());

@@ -1,12 +1,12 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.console.Console;
-import io.aplomb.console.Settings;
+import io.aplomb.console.ConsoleSettings;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.ListenAddress;
 import io.aplomb.host.process.ProcessSignals;
-import io.aplomb.host.process.StateFolder;
+import io.aplomb.host.process.StateLocation;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.BindException;
@@ -55,16 +55,16 @@ public final class ConsoleCommand {
     public int run(ParseResult command) {
         try {
             if (command.hasSubcommand()) {
-                new TokenWords(folder(), person(), out).carryOut(command.subcommand());
-            } else if (command.hasMatchedOption(ConsoleSpec.PICTURE)) {
-                out.println(PlatformJson.write(new AplombPlatform(environment).picture()));
+                new TokenCommandRunner(directory(), userName(), out).run(command.subcommand());
+            } else if (command.hasMatchedOption(ConsoleSpec.SNAPSHOT_OPTION)) {
+                out.println(PlatformJson.write(new AplombPlatform(environment).snapshot()));
                 out.flush();
             } else {
                 serve(command);
             }
             return OK;
         } catch (IOException refused) {
-            err.println("aplomb console: " + ConsoleTrouble.text(refused));
+            err.println("aplomb console: " + ConsoleErrors.text(refused));
             return FAILED;
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -72,14 +72,14 @@ public final class ConsoleCommand {
         }
     }
 
-    private String person() {
+    private String userName() {
         return environment.getOrDefault(
                 "SUDO_USER", environment.getOrDefault("USER", System.getProperty("user.name", "")));
     }
 
     /** Returns the directory for the console's tokens and audit log. */
-    private Path folder() throws IOException {
-        return StateFolder.of(environment)
+    private Path directory() throws IOException {
+        return StateLocation.of(environment)
                 .orElseThrow(() -> new IOException("there is no HOME to keep tokens in"))
                 .resolve("console");
     }
@@ -87,31 +87,31 @@ public final class ConsoleCommand {
     private void serve(ParseResult command) throws IOException, InterruptedException {
         ProcessSignals requests = signals.get();
         InetSocketAddress address = address(command);
-        Path folder = folder();
-        Optional<ConsoleCertificate> certificate = certificate(command, address, folder);
-        Settings settings =
-                new Settings(
+        Path directory = directory();
+        Optional<ConsoleCertificate> certificate = certificate(command, address, directory);
+        ConsoleSettings settings =
+                new ConsoleSettings(
                         address,
                         certificate.map(ConsoleCertificate::context),
-                        folder,
+                        directory,
                         command.matchedOptionValue(ConsoleSpec.HOST, List.of()));
         try (Console console = Console.start(settings, new AplombPlatform(environment))) {
-            String url = Place.url(console.address(), certificate.isPresent());
+            String url = ConsoleAddress.url(console.address(), certificate.isPresent());
             out.println("The console is at " + url);
             console.invitation()
                     .ifPresent(
-                            word ->
+                            fragment ->
                                     out.println(
                                             "This link logs you in as administrator, once and"
                                                     + " within ten minutes: "
                                                     + url
-                                                    + word));
-            Path token = folder.resolve(TokenStore.FIRST_TOKEN_FILE);
+                                                    + fragment));
+            Path token = directory.resolve(TokenStore.FIRST_TOKEN_FILE);
             if (Files.exists(token)) {
                 out.println("The administrator's token, to log in with, is in " + token);
             }
             certificate
-                    .map(ConsoleCertificate::about)
+                    .map(ConsoleCertificate::notice)
                     .filter(about -> !about.isEmpty())
                     .ifPresent(out::println);
             out.flush();
@@ -119,12 +119,12 @@ public final class ConsoleCommand {
                 err.println("aplomb console: there is nothing to reload");
             }
         } catch (BindException refused) {
-            throw ConsoleTrouble.of(refused, address);
+            throw ConsoleErrors.of(refused, address);
         }
     }
 
     private static InetSocketAddress address(ParseResult command) throws IOException {
-        String listen = command.matchedOptionValue(ConsoleSpec.LISTEN, ConsoleSpec.USUAL_ADDRESS);
+        String listen = command.matchedOptionValue(ConsoleSpec.LISTEN, ConsoleSpec.DEFAULT_ADDRESS);
         return ListenAddress.parse(listen)
                 .orElseThrow(
                         () ->
@@ -132,19 +132,19 @@ public final class ConsoleCommand {
                                         "%s needs ADDRESS:PORT, such as %s, not '%s'"
                                                 .formatted(
                                                         ConsoleSpec.LISTEN,
-                                                        ConsoleSpec.USUAL_ADDRESS,
+                                                        ConsoleSpec.DEFAULT_ADDRESS,
                                                         listen)));
     }
 
     /** Selects the certificate. Non-loopback addresses always use TLS, so that tokens never cross the network in clear text. */
     private static Optional<ConsoleCertificate> certificate(
-            ParseResult command, InetSocketAddress address, Path folder) throws IOException {
+            ParseResult command, InetSocketAddress address, Path directory) throws IOException {
         String file = command.matchedOptionValue(ConsoleSpec.CERTIFICATE, "");
         if (!file.isEmpty()) {
             return Optional.of(ConsoleCertificate.of(Path.of(file)));
         }
         return address.getAddress().isLoopbackAddress()
                 ? Optional.empty()
-                : Optional.of(ConsoleCertificate.own(folder));
+                : Optional.of(ConsoleCertificate.selfSigned(directory));
     }
 }

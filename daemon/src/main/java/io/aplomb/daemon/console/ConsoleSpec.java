@@ -1,7 +1,7 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.console.access.Role;
-import io.aplomb.host.text.Options;
+import io.aplomb.host.text.CliOptions;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -11,12 +11,12 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class ConsoleSpec {
 
     /** The customary port of HAProxy's statistics page, also used in Module 16. */
-    static final String USUAL_ADDRESS = "127.0.0.1:8404";
+    static final String DEFAULT_ADDRESS = "127.0.0.1:8404";
 
     static final String LISTEN = "--listen";
     static final String CERTIFICATE = "--certificate";
     static final String HOST = "--host";
-    static final String PICTURE = "--picture";
+    static final String SNAPSHOT_OPTION = "--picture";
 
     static final String TOKEN = "token";
     static final String LIST = "list";
@@ -37,7 +37,7 @@ final class ConsoleSpec {
                 valued(LISTEN, "ADDRESS:PORT")
                         .description(
                                 "Listening address (default: %s). Non-loopback addresses use"
-                                                .formatted(USUAL_ADDRESS)
+                                                .formatted(DEFAULT_ADDRESS)
                                         + " HTTPS only.")
                         .build());
         command.addOption(
@@ -57,8 +57,8 @@ final class ConsoleSpec {
  + " machine's own name; repeatable.")
                         .build());
         command.addOption(
-                Options.flag(
-                        PICTURE,
+                CliOptions.flag(
+                        SNAPSHOT_OPTION,
                         "Print the status of all machines as JSON and exit, as the API does"
  + " at /api/v1/platform."));
         return command.addSubcommand(TOKEN, tokens());
@@ -86,7 +86,7 @@ final class ConsoleSpec {
         CommandSpec command = CommandSpec.create().name(name);
         command.exitCodeOnInvalidInput(FAILED);
         command.usageMessage().description(about);
-        return command.addOption(Options.help());
+        return command.addOption(CliOptions.help());
     }
 
     private static CommandSpec named(CommandSpec command) {

@@ -16,7 +16,7 @@ public final class LogsCommand {
     public static final String NAME = "logs";
 
     private static final String LINES = "--lines";
-    private static final int USUAL_LINES = 100;
+    private static final int DEFAULT_LINES = 100;
     private static final int OK = 0;
     private static final int FAILED = 1;
 
@@ -64,12 +64,12 @@ public final class LogsCommand {
             List<String> lines =
                     platform.log(
                             machine.isEmpty() ? platform.self() : machine,
-                            command.matchedOptionValue(LINES, USUAL_LINES));
+                            command.matchedOptionValue(LINES, DEFAULT_LINES));
             lines.forEach(out::println);
             out.flush();
             return OK;
-        } catch (IOException silent) {
-            err.println("aplomb logs: " + silent.getMessage());
+        } catch (IOException unreachable) {
+            err.println("aplomb logs: " + unreachable.getMessage());
             return FAILED;
         }
     }

@@ -1,9 +1,9 @@
 package io.aplomb.daemon.console;
 
-import io.aplomb.host.control.Desks;
+import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.PlatformJson;
-import io.aplomb.host.control.ProcessPart;
-import io.aplomb.host.logging.Journal;
+import io.aplomb.host.control.ProcessStatusReport;
+import io.aplomb.host.logging.SystemdJournal;
 import io.aplomb.host.logging.LogLine;
 import java.io.IOException;
 import java.time.Instant;
@@ -34,31 +34,31 @@ final class MachineLog {
 
     private MachineLog() {}
 
-    /** Handles the request on the target machine. @param words the number of lines */
-    static String answer(Map<String, String> environment, List<String> words) throws IOException {
-        int most = Math.clamp(Integer.parseInt(words.getFirst()), 0, MAX_LINES);
-        Desks desks = new Desks(environment);
+    /** Handles the request on the target machine. @param arguments the number of lines */
+    static String handle(Map<String, String> environment, List<String> arguments) throws IOException {
+        int maxLines = Math.clamp(Integer.parseInt(arguments.getFirst()), 0, MAX_LINES);
+        ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         List<List<LogLine>> all = new ArrayList<>();
         Set<Long> running = new HashSet<>();
-        for (ProcessPart process : desks.parts()) {
-            String who = "%s[%d] ".formatted(process.component(), process.processId());
+        for (ProcessStatusReport process : sockets.statuses()) {
+            String prefix = "%s[%d] ".formatted(process.component(), process.processId());
             try {
                 all.add(
-                        desks.log(process.processId()).stream()
-                                .map(line -> new LogLine(line.atMs(), who + line.text()))
+                        sockets.log(process.processId()).stream()
+                                .map(line -> new LogLine(line.atMs(), prefix + line.text()))
                                 .toList());
                 running.add(process.processId());
             } catch (IOException ended) {
-                LOG.debug("{}has exited in the meantime: {}", who, ended.getMessage());
+                LOG.debug("{}has exited in the meantime: {}", prefix, ended.getMessage());
             }
         }
-        all.add(Journal.lines(most, running));
-        return PlatformJson.write(LogLine.merged(all, most).toArray(LogLine[]::new));
+        all.add(SystemdJournal.lines(maxLines, running));
+        return PlatformJson.write(LogLine.merged(all, maxLines).toArray(LogLine[]::new));
     }
 
     /** Formats a response for display, in this machine's time zone. */
-    static List<String> lines(String answer) throws IOException {
-        return Arrays.stream(PlatformJson.read(answer, LogLine[].class))
+    static List<String> lines(String response) throws IOException {
+        return Arrays.stream(PlatformJson.read(response, LogLine[].class))
                 .map(line -> TIME.format(Instant.ofEpochMilli(line.atMs())) + " " + line.text())
                 .toList();
     }

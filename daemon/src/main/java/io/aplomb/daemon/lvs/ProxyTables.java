@@ -46,7 +46,7 @@ public final class ProxyTables implements ServerTables {
         } else {
             ProxyProgram.Reload reload = proxy.reload();
             if (!reload.applied()) {
-                throw new IOException("the proxy: " + words(reload.notices()));
+                throw new IOException("the proxy: " + joinNotices(reload.notices()));
             }
         }
         text = wanted;
@@ -69,16 +69,16 @@ public final class ProxyTables implements ServerTables {
                                 List.of(),
                                 Optional.empty()));
         if (!loaded.valid()) {
-            throw new IOException("the proxy: " + words(loaded.notices()));
+            throw new IOException("the proxy: " + joinNotices(loaded.notices()));
         }
         try {
             return loaded.start();
-        } catch (StartException refused) {
-            throw new IOException("the proxy: " + refused.getMessage(), refused);
+        } catch (StartException e) {
+            throw new IOException("the proxy: " + e.getMessage(), e);
         }
     }
 
-    private static String words(List<Notice> notices) {
+    private static String joinNotices(List<Notice> notices) {
         return notices.stream().map(Notice::text).collect(Collectors.joining("; "));
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class ProxyText {
 
     /** HAProxy's maximum weight. Larger weights are scaled down. */
-    private static final int LARGEST_WEIGHT = 256;
+    private static final int MAX_WEIGHT = 256;
 
     private static final String HEAD =
             """
@@ -47,7 +47,7 @@ final class ProxyText {
         String name = server.name().replaceAll("[^A-Za-z0-9.:]", "_");
         text.append("listen %s-%d%n".formatted(name, number));
         text.append(
-                "    bind %s transparent%n".formatted(end(addresses.first(), addresses.port())));
+                "    bind %s transparent%n".formatted(endpoint(addresses.first(), addresses.port())));
         text.append("    balance %s%n".formatted(algorithm(server)));
         Persistence persistence = server.persistence();
         if (persistence != null) {
@@ -65,7 +65,7 @@ final class ProxyText {
                     "    server s%d %s weight %d%s%n"
                             .formatted(
                                     target.slot(),
-                                    end(target.address(), port),
+                                    endpoint(target.address(), port),
                                     weight(server, target.weight(), largest),
                                     target.upperThreshold() > 0
                                             ? " maxconn " + target.upperThreshold()
@@ -88,9 +88,9 @@ final class ProxyText {
         return switch (server.scheduler()) {
             case RR, LC, DH -> 1;
             case WRR, WLC, SED, NQ, SH, LBLC, LBLCR ->
-                    largest <= LARGEST_WEIGHT
+                    largest <= MAX_WEIGHT
                             ? weight
-                            : Math.max(1, weight * LARGEST_WEIGHT / largest);
+                            : Math.max(1, weight * MAX_WEIGHT / largest);
         };
     }
 
@@ -98,7 +98,7 @@ final class ProxyText {
         return v6 ? "32,%d".formatted(bits) : Integer.toString(bits);
     }
 
-    private static String end(IpAddress address, int port) {
+    private static String endpoint(IpAddress address, int port) {
         return (address.v6() ? "[" + address + "]" : address.toString()) + ":" + port;
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.daemon.config;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,44 +10,44 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A fake machine with one process that reads a configuration, and the connection to it. */
-final class FakeMachine implements Holder {
+final class FakeMachine implements ReloadableProcess {
     final String name;
     final Path file;
     private final LocalDocuments machine;
-    String running = DocumentsTest.OLD;
+    String running = ConfigDocumentsTest.OLD;
     int reloads;
 
     /** The tasks scheduled for when the confirmation timeout expires. */
-    final List<Runnable> later = new ArrayList<>();
+    final List<Runnable> delayedTasks = new ArrayList<>();
 
     boolean refuses;
     boolean portTaken;
     int answersLeft = Integer.MAX_VALUE;
 
-    FakeMachine(String name, Path folder, InstantSource clock) throws IOException {
+    FakeMachine(String name, Path directory, InstantSource clock) throws IOException {
         this.name = name;
-        this.file = folder.resolve(DocumentsTest.NAME);
-        Files.createDirectories(folder);
-        var _ = Files.writeString(file, DocumentsTest.OLD);
+        this.file = directory.resolve(ConfigDocumentsTest.NAME);
+        Files.createDirectories(directory);
+        var _ = Files.writeString(file, ConfigDocumentsTest.OLD);
         this.machine =
                 new LocalDocuments(
                         name,
-                        folder.resolve("history"),
-                        () -> List.of(new Serving("haproxy", List.of(file), this)),
-                        later::add,
+                        directory.resolve("history"),
+                        () -> List.of(new ConfiguredProcess("haproxy", List.of(file), this)),
+                        delayedTasks::add,
                         clock);
     }
 
-    Machine machine() {
+    MachineDocuments machine() {
         return name.equals("lb1")
                 ? machine
-                : MachineWords.at(
+                : ConfigRpc.remote(
                         name,
-                        words -> {
+                        arguments -> {
                             if (answersLeft-- <= 0) {
                                 throw new IOException("the cable is cut");
                             }
-                            return MachineWords.answer(machine, words);
+                            return ConfigRpc.handle(machine, arguments);
                         });
     }
 
@@ -57,18 +57,18 @@ final class FakeMachine implements Holder {
     }
 
     @Override
-    public Outcome check(Path which, byte[] octets) {
-        return refuses ? new Outcome(false, "haproxy.cfg:1:1: error: bad") : new Outcome(true, "");
+    public ActionOutcome check(Path which, byte[] content) {
+        return refuses ? new ActionOutcome(false, "haproxy.cfg:1:1: error: bad") : new ActionOutcome(true, "");
     }
 
     @Override
-    public Outcome reload() throws IOException {
+    public ActionOutcome reload() throws IOException {
         String text = Files.readString(file, StandardCharsets.UTF_8);
         reloads++;
-        if (portTaken && text.equals(DocumentsTest.NEW)) {
-            return new Outcome(false, "port 80 is taken");
+        if (portTaken && text.equals(ConfigDocumentsTest.NEW)) {
+            return new ActionOutcome(false, "port 80 is taken");
         }
         running = text;
-        return new Outcome(true, "");
+        return new ActionOutcome(true, "");
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.daemon.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ class FileDocumentTest {
     private static final String OLD = "old\n";
     private static final String NEW = "new\n";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Path file;
     private Reader reader;
@@ -32,14 +32,14 @@ class FileDocumentTest {
 
     @BeforeEach
     void configuration() throws IOException {
-        file = folder.resolve("haproxy.cfg");
-        Files.createDirectory(folder.resolve("history"));
+        file = directory.resolve("haproxy.cfg");
+        Files.createDirectory(directory.resolve("history"));
         write(OLD);
         reader = new Reader(file);
     }
 
     @Test
-    void firstLook_findsTheTextAsVersionOneOfNobody() throws IOException {
+    void firstAccess_recordsVersionOneWithoutAuthor() throws IOException {
         assertThat(document().current())
                 .isEqualTo(new Version(1, Files.getLastModifiedTime(file).toMillis(), "", ""));
         assertThat(document().text(Optional.empty())).isEqualTo(OLD);
@@ -47,7 +47,7 @@ class FileDocumentTest {
 
     @Test
     void change_isInForceAndHasItsAuthor() throws IOException {
-        assertThat(document().begin(change("a", 1, NEW))).isEqualTo(new Begun(true, true, ""));
+        assertThat(document().begin(change("a", 1, NEW))).isEqualTo(new PrepareResult(true, true, ""));
         assertThat(document().end("a", true).done()).isTrue();
 
         assertThat(reader.running).isEqualTo(NEW);
@@ -58,7 +58,7 @@ class FileDocumentTest {
 
     @Test
     void change_keepsTheModeOfTheFileAndTheLinkToIt() throws IOException {
-        Path target = folder.resolve("target.cfg");
+        Path target = directory.resolve("target.cfg");
         Files.move(file, target);
         Files.createSymbolicLink(file, target);
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
@@ -72,43 +72,43 @@ class FileDocumentTest {
 
     @Test
     void badText_touchesNothing() throws IOException {
-        Begun begun = document().begin(change("a", 1, "bad text\n"));
+        PrepareResult result = document().begin(change("a", 1, "bad text\n"));
 
-        assertThat(begun).isEqualTo(new Begun(false, false, "haproxy.cfg:1:1: error: bad"));
+        assertThat(result).isEqualTo(new PrepareResult(false, false, "haproxy.cfg:1:1: error: bad"));
         assertThat(reader.reloads).isZero();
         assertThat(file).hasContent(OLD);
         assertThat(document().versions()).hasSize(1);
     }
 
     @Test
-    void textThatFailsAtTheReload_isTakenBack() throws IOException {
-        Begun begun = document().begin(change("a", 1, "no port left\n"));
+    void textThatFailsAtTheReload_isRolledBack() throws IOException {
+        PrepareResult result = document().begin(change("a", 1, "no port left\n"));
 
-        assertThat(begun.done()).isFalse();
-        assertThat(begun.text()).contains("reader 1 did not take it", "no port left");
+        assertThat(result.done()).isFalse();
+        assertThat(result.text()).contains("reader 1 did not take it", "no port left");
         assertThat(file).hasContent(OLD);
         assertThat(reader.running).isEqualTo(OLD);
         assertThat(document().versions()).hasSize(1);
     }
 
     @Test
-    void changeByHand_isAVersionAndRefusesWhoHasNotSeenIt() throws IOException {
+    void externalEdit_becomesAVersionAndConflictsWithStaleChanges() throws IOException {
         assertThat(document().current().number()).isEqualTo(1);
         write("by hand\n");
 
-        Begun begun = document().begin(change("a", 1, NEW));
+        PrepareResult result = document().begin(change("a", 1, NEW));
 
-        assertThat(begun.done()).isFalse();
-        assertThat(begun.text()).contains("version 2 is in force, not 1");
+        assertThat(result.done()).isFalse();
+        assertThat(result.text()).contains("version 2 is in force, not 1");
         assertThat(file).hasContent("by hand\n");
         assertThat(document().begin(change("a", 2, NEW)).done()).isTrue();
     }
 
     @Test
-    void changeThatIsNotConfirmed_keepsOthersAwayAndGoesByItself() throws IOException {
+    void unconfirmedChange_blocksOthersAndExpires() throws IOException {
         assertThat(document().begin(change("a", 1, NEW)).done()).isTrue();
 
-        assertThat(document().begin(change("b", Change.WHATEVER, "third\n")).text())
+        assertThat(document().begin(change("b", ConfigChange.ANY_VERSION, "third\n")).text())
                 .contains("is being changed by anna");
         assertThat(document().current().number()).isEqualTo(1);
 
@@ -120,16 +120,16 @@ class FileDocumentTest {
     }
 
     @Test
-    void textThatIsThereAlready_isTakenUpWithoutAVersion() throws IOException {
+    void unchangedText_reloadsWithoutANewVersion() throws IOException {
         write("by hand\n");
-        assertThat(document().begin(change("a", Change.WHATEVER, "by hand\n")))
-                .isEqualTo(new Begun(true, false, ""));
+        assertThat(document().begin(change("a", ConfigChange.ANY_VERSION, "by hand\n")))
+                .isEqualTo(new PrepareResult(true, false, ""));
         assertThat(reader.running).isEqualTo("by hand\n");
         assertThat(document().versions()).hasSize(1);
     }
 
     @Test
-    void fileThatIsGone_comesBack() throws IOException {
+    void deletedFile_canBeRestored() throws IOException {
         assertThat(document().current().number()).isEqualTo(1);
         Files.delete(file);
         assertThat(document().text(Optional.empty())).isEqualTo(OLD);
@@ -138,21 +138,21 @@ class FileDocumentTest {
     }
 
     @Test
-    void versions_thatAreTooMany_goOldestFirst() throws IOException {
-        for (int i = 0; i < History.MAX_VERSIONS + 5; i++) {
+    void versions_beyondTheLimit_arePrunedOldestFirst() throws IOException {
+        for (int i = 0; i < VersionHistory.MAX_VERSIONS + 5; i++) {
             apply("text " + i + "\n");
         }
         List<Version> versions = document().versions();
-        assertThat(versions).hasSize(History.MAX_VERSIONS);
-        assertThat(versions.getFirst().number()).isEqualTo(History.MAX_VERSIONS + 6);
+        assertThat(versions).hasSize(VersionHistory.MAX_VERSIONS);
+        assertThat(versions.getFirst().number()).isEqualTo(VersionHistory.MAX_VERSIONS + 6);
         assertThat(document().text(Optional.of(versions.getLast().number()))).startsWith("text ");
         assertThatThrownBy(() -> document().text(Optional.of(1)))
                 .hasMessage("there is no version 1; there are 7 to 106");
     }
 
     @Test
-    void versions_thatAreBig_areFewerButOneToReturnTo() throws IOException {
-        String big = "a".repeat((int) History.MAX_BYTES / 2);
+    void largeVersions_arePrunedButKeepOneForRollback() throws IOException {
+        String big = "a".repeat((int) VersionHistory.MAX_BYTES / 2);
         for (String text : List.of("1" + big, "2" + big, "3" + big)) {
             apply(text);
         }
@@ -192,7 +192,7 @@ class FileDocumentTest {
             assertThat(reader.running).as("after %s steps", steps).isEqualTo(text);
             assertThat(text).isEqualTo(current.number() == 1 ? OLD : NEW);
             assertThat(document().text(Optional.empty())).isEqualTo(text);
-            assertThat(folder.resolve("history/pending")).doesNotExist();
+            assertThat(directory.resolve("history/pending")).doesNotExist();
             outcomes.add(killed ? text.strip() : "whole");
         }
         // Four steps (pending record, file, reload, rename), each with a crash before and after.
@@ -202,7 +202,7 @@ class FileDocumentTest {
 
     /** A crash at any step of a rollback leaves the old state. */
     @Test
-    void takingBack_interruptedAnywhere_leavesTheOldState() throws IOException {
+    void rollback_interruptedAnywhere_leavesTheOldState() throws IOException {
         boolean whole = false;
         for (int steps = 0; !whole; steps++) {
             reset();
@@ -224,7 +224,7 @@ class FileDocumentTest {
     }
 
     private void reset() throws IOException {
-        try (var files = Files.newDirectoryStream(folder.resolve("history"))) {
+        try (var files = Files.newDirectoryStream(directory.resolve("history"))) {
             for (Path each : files) {
                 Files.delete(each);
             }
@@ -235,7 +235,7 @@ class FileDocumentTest {
     }
 
     private void apply(String text) throws IOException {
-        assertThat(document().begin(change("a", Change.WHATEVER, text)).done()).isTrue();
+        assertThat(document().begin(change("a", ConfigChange.ANY_VERSION, text)).done()).isTrue();
         assertThat(document().end("a", true).done()).isTrue();
     }
 
@@ -243,8 +243,8 @@ class FileDocumentTest {
         var _ = Files.writeString(file, text);
     }
 
-    private static Change change(String id, int seen, String text) {
-        return new Change(id, seen, text, "anna", "more servers", List.of("lb1"));
+    private static ConfigChange change(String id, int seen, String text) {
+        return new ConfigChange(id, seen, text, "anna", "more servers", List.of("lb1"));
     }
 
     private FileDocument document() {
@@ -252,18 +252,18 @@ class FileDocumentTest {
     }
 
     /** Returns a new instance each time, as each process has its own. */
-    private FileDocument document(Disk disk) {
+    private FileDocument document(AtomicFileOperations disk) {
         return new FileDocument(
                 file,
                 "haproxy",
                 List.of(reader),
-                new History(folder.resolve("history"), disk),
+                new VersionHistory(directory.resolve("history"), disk),
                 disk,
                 clock);
     }
 
     /** A fake process that uses the file. */
-    private static final class Reader implements Holder {
+    private static final class Reader implements ReloadableProcess {
         private final Path file;
         private Killer killer = new Killer(Integer.MAX_VALUE);
         private String running;
@@ -280,24 +280,24 @@ class FileDocumentTest {
         }
 
         @Override
-        public Outcome check(Path which, byte[] octets) {
+        public ActionOutcome check(Path which, byte[] content) {
             assertThat(which).isEqualTo(file);
-            return new String(octets, StandardCharsets.ISO_8859_1).startsWith("bad")
-                    ? new Outcome(false, "haproxy.cfg:1:1: error: bad")
-                    : new Outcome(true, "");
+            return new String(content, StandardCharsets.ISO_8859_1).startsWith("bad")
+                    ? new ActionOutcome(false, "haproxy.cfg:1:1: error: bad")
+                    : new ActionOutcome(true, "");
         }
 
         @Override
-        public Outcome reload() throws IOException {
+        public ActionOutcome reload() throws IOException {
             killer.step();
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
             reloads++;
             if (text.startsWith("no port")) {
-                return new Outcome(false, text.strip());
+                return new ActionOutcome(false, text.strip());
             }
             running = text;
             killer.step();
-            return new Outcome(true, "");
+            return new ActionOutcome(true, "");
         }
     }
 
@@ -319,13 +319,13 @@ class FileDocumentTest {
         }
     }
 
-    private record FragileDisk(Killer killer) implements Disk {
-        private static final Disk DISK = new LocalDisk();
+    private record FragileDisk(Killer killer) implements AtomicFileOperations {
+        private static final AtomicFileOperations DISK = new LocalDisk();
 
         @Override
-        public void write(Path file, byte[] octets) throws IOException {
+        public void write(Path file, byte[] content) throws IOException {
             killer.step();
-            DISK.write(file, octets);
+            DISK.write(file, content);
             killer.step();
         }
 

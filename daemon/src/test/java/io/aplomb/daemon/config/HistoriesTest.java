@@ -16,7 +16,7 @@ class HistoriesTest {
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
 
     @Test
-    void historyThatNobodyLookedAtForLongest_makesRoom() throws IOException {
+    void leastRecentlyUsedHistory_isEvicted() throws IOException {
         for (int i = 0; i < Histories.MAX_HISTORIES; i++) {
             keep("/trial/" + i);
         }
@@ -34,21 +34,21 @@ class HistoriesTest {
     }
 
     @Test
-    void histories_areReadByTheirOwnerAlone() throws IOException {
+    void histories_areReadableOnlyByOwner() throws IOException {
         keep("/a/haproxy.cfg");
         assertThat(Files.getPosixFilePermissions(state.resolve("documents")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     private void keep(String file) throws IOException {
-        of(file).add(Entry.byOthers(1, 0), new byte[0]);
+        of(file).add(HistoryEntry.external(1, 0), new byte[0]);
     }
 
     private boolean isKept(String file) throws IOException {
         return of(file).newest().isPresent();
     }
 
-    private History of(String file) throws IOException {
+    private VersionHistory of(String file) throws IOException {
         now = now.plusSeconds(1);
         return new Histories(state.resolve("documents"), new LocalDisk(), () -> now)
                 .of(Path.of(file));

@@ -1,6 +1,6 @@
 package io.aplomb.doctor.check;
 
-import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VirtualAddress;
@@ -15,18 +15,18 @@ public final class AdvertChecks {
     private AdvertChecks() {}
 
     /** Returns the conflicts, reporting each sender once. */
-    public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard) {
-        List<Found> found = new ArrayList<>();
-        Set<String> told = new HashSet<>();
-        for (HeardAdvert advert : heard) {
+    public static List<DetectedProblem> of(List<RouterFile> files, List<ReceivedAdvert> adverts) {
+        List<DetectedProblem> found = new ArrayList<>();
+        Set<String> reported = new HashSet<>();
+        for (ReceivedAdvert advert : adverts) {
             if (advert.trouble().isEmpty()
-                    || !told.add(advert.source() + " " + advert.virtualRouterId())) {
+                    || !reported.add(advert.source() + " " + advert.virtualRouterId())) {
                 continue;
             }
             for (RouterFile file : files) {
                 if (file.config() != null) {
                     file.config().instances().stream()
-                            .filter(each -> isMeant(each, advert))
+                            .filter(each -> isAddressedTo(each, advert))
                             .forEach(each -> found.add(conflict(each, advert)));
                 }
             }
@@ -34,21 +34,21 @@ public final class AdvertChecks {
         return found;
     }
 
-    private static boolean isMeant(Instance instance, HeardAdvert advert) {
+    private static boolean isAddressedTo(Instance instance, ReceivedAdvert advert) {
         return instance.virtualRouterId() == advert.virtualRouterId()
                 && Objects.equals(instance.interfaceName(), advert.interfaceName());
     }
 
-    private static Found conflict(Instance instance, HeardAdvert advert) {
+    private static DetectedProblem conflict(Instance instance, ReceivedAdvert advert) {
         Set<String> own = new HashSet<>();
         for (VirtualAddress address : instance.addresses()) {
             own.add(address.address().toString());
         }
-        boolean strangers =
+        boolean otherAddresses =
                 !advert.addresses().isEmpty()
                         && advert.addresses().stream().noneMatch(own::contains);
-        return Found.of(
-                strangers ? Problem.ROUTER_CLASH : Problem.ADVERTS_REFUSED,
+        return DetectedProblem.of(
+                otherAddresses ? Problem.ROUTER_CLASH : Problem.ADVERTS_REFUSED,
                 "place",
                 instance.position(),
                 "router",

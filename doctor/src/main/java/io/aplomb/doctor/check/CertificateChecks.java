@@ -17,13 +17,13 @@ public final class CertificateChecks {
     private CertificateChecks() {}
 
     /** Checks the certificates. @param nowMs the current time, in epoch milliseconds */
-    public static List<Found> of(List<CertificateFile> certificates, long nowMs) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> of(List<CertificateFile> certificates, long nowMs) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (CertificateFile certificate : certificates) {
             String file = certificate.file();
             if (!certificate.trouble().isEmpty()) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.CERTIFICATE_UNUSABLE,
                                 "file",
                                 file,
@@ -34,7 +34,7 @@ public final class CertificateChecks {
             long leftDays = Math.floorDiv(certificate.untilMs() - nowMs, DAY_MS);
             if (leftDays < SOON_DAYS) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 leftDays < 0
                                         ? Problem.CERTIFICATE_EXPIRED
                                         : Problem.CERTIFICATE_EXPIRES,
@@ -46,17 +46,17 @@ public final class CertificateChecks {
                                 Math.abs(leftDays)));
             }
             if (!certificate.keyFits()) {
-                found.add(Found.of(Problem.CERTIFICATE_KEY, "file", file));
+                found.add(DetectedProblem.of(Problem.CERTIFICATE_KEY, "file", file));
             }
             if (!certificate.chainEnds()) {
-                found.add(Found.of(Problem.CERTIFICATE_CHAIN, "file", file));
+                found.add(DetectedProblem.of(Problem.CERTIFICATE_CHAIN, "file", file));
             }
             if (certificate.names().isEmpty()) {
-                found.add(Found.of(Problem.CERTIFICATE_NAMES, "file", file));
+                found.add(DetectedProblem.of(Problem.CERTIFICATE_NAMES, "file", file));
             }
             if (!certificate.userReads()) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.CERTIFICATE_UNREADABLE,
                                 "file",
                                 file,

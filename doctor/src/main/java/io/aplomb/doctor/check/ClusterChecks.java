@@ -14,14 +14,14 @@ public final class ClusterChecks {
     private ClusterChecks() {}
 
     /** Checks one cluster. @param now the time at which to evaluate date rules */
-    public static List<Found> of(ClusterFile cluster, OffsetDateTime now) {
-        List<Found> found = new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
+    public static List<DetectedProblem> of(ClusterFile cluster, OffsetDateTime now) {
+        List<DetectedProblem> found = new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
         StatusReport report = StatusReport.of(cluster.base(), now);
         Element resources = cluster.base().childOrEmpty("configuration").childOrEmpty("resources");
         boolean enabled = report.settings().fencingEnabled();
         boolean device = hasDevice(resources);
         if (enabled && !device && hasResource(resources)) {
-            found.add(Found.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
+            found.add(DetectedProblem.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
         }
         boolean fenced = enabled && device;
         if (cluster.voters().size() == PAIR) {
@@ -32,16 +32,16 @@ public final class ClusterChecks {
                                     ? Problem.SPLIT_BRAIN
                                     : Problem.TWO_NODES;
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             problem,
                             "cluster",
                             cluster.name(),
                             "nodes",
                             String.join(", ", cluster.voters())));
         } else if (!enabled) {
-            found.add(Found.of(Problem.FENCING_OFF, "cluster", cluster.name()));
+            found.add(DetectedProblem.of(Problem.FENCING_OFF, "cluster", cluster.name()));
         }
-        unwatched(resources, found);
+        findUnmonitored(resources, found);
         for (Element constraint :
                 cluster.base()
                         .childOrEmpty("configuration")
@@ -49,16 +49,16 @@ public final class ClusterChecks {
                         .children("rsc_location")) {
             if (constraint.id().startsWith("cli-")) {
                 found.add(
-                        Found.of(Problem.MOVE_LEFT, "resource", constraint.attribute("rsc", "?")));
+                        DetectedProblem.of(Problem.MOVE_LEFT, "resource", constraint.attribute("rsc", "?")));
             }
         }
         return found;
     }
 
-    private static void unwatched(Element in, List<Found> found) {
-        for (Element child : in.children()) {
+    private static void findUnmonitored(Element parent, List<DetectedProblem> found) {
+        for (Element child : parent.children()) {
             boolean resource = child.is("primitive") && !"stonith".equals(child.attribute("class"));
-            boolean watched =
+            boolean monitored =
                     child.childOrEmpty("operations").children("op").stream()
                             .anyMatch(
                                     operation ->
@@ -66,21 +66,21 @@ public final class ClusterChecks {
                                                     && !operation
                                                             .attribute("interval", "0")
                                                             .matches("0+(ms|s)?"));
-            if (resource && !watched) {
-                found.add(Found.of(Problem.UNWATCHED_RESOURCE, "resource", child.id()));
+            if (resource && !monitored) {
+                found.add(DetectedProblem.of(Problem.UNWATCHED_RESOURCE, "resource", child.id()));
             }
-            unwatched(child, found);
+            findUnmonitored(child, found);
         }
     }
 
     /** Returns whether there is a fencing device that another node can use. A watchdog does not count. */
-    private static boolean hasDevice(Element in) {
-        return (in.is("primitive") && "stonith".equals(in.attribute("class")))
-                || in.children().stream().anyMatch(ClusterChecks::hasDevice);
+    private static boolean hasDevice(Element parent) {
+        return (parent.is("primitive") && "stonith".equals(parent.attribute("class")))
+                || parent.children().stream().anyMatch(ClusterChecks::hasDevice);
     }
 
-    private static boolean hasResource(Element in) {
-        return (in.is("primitive") && !"stonith".equals(in.attribute("class")))
-                || in.children().stream().anyMatch(ClusterChecks::hasResource);
+    private static boolean hasResource(Element parent) {
+        return (parent.is("primitive") && !"stonith".equals(parent.attribute("class")))
+                || parent.children().stream().anyMatch(ClusterChecks::hasResource);
     }
 }

@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 /** Checks configurations: reports the parsers' diagnostics, and valid settings that undermine high availability. */
 public final class ConfigurationChecks {
     /** Matches scripts that only test whether a process exists, such as {@code killall -0 haproxy}, {@code pidof haproxy} or {@code pgrep haproxy}. */
-    private static final Pattern ASKS_FOR_PROCESS =
+    private static final Pattern PROCESS_EXISTENCE_CHECK =
             Pattern.compile("(\\S*/)?(killall -0|kill -0|pidof|pgrep)\\b.*");
 
     private ConfigurationChecks() {}
 
     /** Converts a parser's diagnostics. */
-    public static List<Found> diagnostics(List<Diagnostic> diagnostics) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> diagnostics(List<Diagnostic> diagnostics) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (Diagnostic diagnostic : diagnostics) {
             Severity severity =
                     switch (diagnostic.severity()) {
@@ -35,7 +35,7 @@ public final class ConfigurationChecks {
                     };
             String advice = diagnostic.suggestion();
             found.add(
-                    Found.as(
+                    DetectedProblem.withSeverity(
                             Problem.CONFIGURATION,
                             severity,
                             "place",
@@ -49,8 +49,8 @@ public final class ConfigurationChecks {
     }
 
     /** Checks a load balancer configuration. */
-    public static List<Found> proxy(ProxyFile file) {
-        List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
+    public static List<DetectedProblem> proxy(ProxyFile file) {
+        List<DetectedProblem> found = new ArrayList<>(diagnostics(file.diagnostics()));
         ProxyConfig config = file.config();
         if (config != null) {
             for (Proxy proxy : config.proxies()) {
@@ -63,25 +63,25 @@ public final class ConfigurationChecks {
         return found;
     }
 
-    private static void servers(Proxy proxy, List<Server> servers, List<Found> found) {
-        List<Server> unwatched =
+    private static void servers(Proxy proxy, List<Server> servers, List<DetectedProblem> found) {
+        List<Server> unchecked =
                 servers.stream()
                         .filter(each -> !each.check().enabled() && each.track() == null)
                         .toList();
-        if (servers.size() > 1 && !unwatched.isEmpty()) {
+        if (servers.size() > 1 && !unchecked.isEmpty()) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.NO_CHECKS,
                             "place",
-                            unwatched.getFirst().position(),
+                            unchecked.getFirst().position(),
                             "backend",
                             proxy.name(),
                             "servers",
-                            String.join(", ", unwatched.stream().map(Server::name).toList())));
+                            String.join(", ", unchecked.stream().map(Server::name).toList())));
         }
         if (servers.size() == 1) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.ONE_SERVER,
                             "place",
                             servers.getFirst().position(),
@@ -96,7 +96,7 @@ public final class ConfigurationChecks {
                 .ifPresent(
                         each ->
                                 found.add(
-                                        Found.of(
+                                        DetectedProblem.of(
                                                 Problem.UNVERIFIED_SERVER,
                                                 "place",
                                                 each.position(),
@@ -105,8 +105,8 @@ public final class ConfigurationChecks {
     }
 
     /** Checks a VRRP configuration, except for the weights, which {@link WeightChecks} covers. */
-    public static List<Found> routers(RouterFile file) {
-        List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
+    public static List<DetectedProblem> routers(RouterFile file) {
+        List<DetectedProblem> found = new ArrayList<>(diagnostics(file.diagnostics()));
         VrrpConfig config = file.config();
         if (config == null) {
             return found;
@@ -114,7 +114,7 @@ public final class ConfigurationChecks {
         for (Instance instance : config.instances()) {
             if (instance.authentication() != null) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.VRRP_PASSWORD,
                                 "place",
                                 instance.position(),
@@ -123,9 +123,9 @@ public final class ConfigurationChecks {
             }
         }
         for (TrackScript script : config.scripts()) {
-            if (ASKS_FOR_PROCESS.matcher(script.script().text()).matches()) {
+            if (PROCESS_EXISTENCE_CHECK.matcher(script.script().text()).matches()) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.SHALLOW_SCRIPT,
                                 "place",
                                 script.position(),

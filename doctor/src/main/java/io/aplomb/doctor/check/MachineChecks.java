@@ -1,11 +1,11 @@
 package io.aplomb.doctor.check;
 
-import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Disk;
-import io.aplomb.doctor.facts.Memory;
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
-import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.doctor.facts.MemoryInfo;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
+import io.aplomb.doctor.facts.HostEnvironment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ public final class MachineChecks {
     private static final long FEW_PROCESSES = 1024;
 
     /** Maps other products' programs to the Aplomb component that does the same job. */
-    private static final Map<String, Part> RIVALS =
+    private static final Map<String, Part> COMPETING_PROGRAMS =
             Map.of(
                     "keepalived", Part.VRRP,
                     "corosync", Part.DAEMON,
@@ -49,36 +49,36 @@ public final class MachineChecks {
     private MachineChecks() {}
 
     /** Checks that the clock is synchronized. */
-    public static List<Found> clock(Clock clock) {
+    public static List<DetectedProblem> clock(ClockStatus clock) {
         if (clock.synchronised()) {
             return List.of();
         }
         return List.of(
-                Found.of(
+                DetectedProblem.of(
                         Problem.CLOCK_UNSYNCHRONISED,
                         "keepers",
                         clock.keepers().isEmpty() ? "-" : String.join(", ", clock.keepers())));
     }
 
     /** Checks that memory is available and that Aplomb's processes are not swapped out. */
-    public static List<Found> memory(Memory memory, List<Program> programs) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> memory(MemoryInfo memory, List<ProcessInfo> programs) {
+        List<DetectedProblem> found = new ArrayList<>();
         if (memory.availableBytes() * 100 < memory.sizeBytes() * LOW_MEMORY_PERCENT) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.MEMORY_LOW,
                             "free",
                             size(memory.availableBytes()),
                             "size",
                             size(memory.sizeBytes())));
         }
-        for (Program program : programs) {
-            if (program.part().own() && program.swappedBytes() > SWAPPED_BYTES) {
+        for (ProcessInfo program : programs) {
+            if (program.part().isAplomb() && program.swappedBytes() > SWAPPED_BYTES) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.SWAPPED,
                                 "program",
-                                named(program),
+                                describe(program),
                                 "swapped",
                                 size(program.swappedBytes())));
             }
@@ -87,11 +87,11 @@ public final class MachineChecks {
     }
 
     /** Checks that the file systems are writable, have free space and are fast enough. */
-    public static List<Found> disks(List<Disk> disks) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> disks(List<Disk> disks) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (Disk disk : disks) {
             if (disk.readOnly()) {
-                found.add(Found.of(Problem.DISK_READ_ONLY, "folder", disk.path()));
+                found.add(DetectedProblem.of(Problem.DISK_READ_ONLY, "folder", disk.path()));
             } else if (disk.freeBytes() < FULL_BYTES) {
                 found.add(space(Problem.DISK_FULL, disk));
             } else if (disk.freeBytes() < LOW_BYTES
@@ -100,7 +100,7 @@ public final class MachineChecks {
             }
             if (disk.writeMs() > SLOW_WRITE_MS) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.DISK_SLOW,
                                 "folder",
                                 disk.path(),
@@ -111,8 +111,8 @@ public final class MachineChecks {
         return found;
     }
 
-    private static Found space(Problem problem, Disk disk) {
-        return Found.of(
+    private static DetectedProblem space(Problem problem, Disk disk) {
+        return DetectedProblem.of(
                 problem,
                 "folder",
                 disk.path(),
@@ -123,39 +123,39 @@ public final class MachineChecks {
     }
 
     /** Checks that the process limits allow Aplomb to start child processes. */
-    public static List<Found> processes(List<Program> programs) {
+    public static List<DetectedProblem> processes(List<ProcessInfo> programs) {
         return programs.stream()
-                .filter(each -> each.part().own() && each.processes() < FEW_PROCESSES)
+                .filter(each -> each.part().isAplomb() && each.processes() < FEW_PROCESSES)
                 .map(
                         each ->
-                                Found.of(
+                                DetectedProblem.of(
                                         Problem.PROCESS_LIMIT,
                                         "program",
-                                        named(each),
+                                        describe(each),
                                         "limit",
                                         each.processes()))
                 .toList();
     }
 
     /** Checks for competing products that run or start at boot, and for disabled security features. */
-    public static List<Found> surroundings(Surroundings around, List<Program> programs) {
-        List<Found> found = new ArrayList<>();
-        Set<Part> parts = Set.copyOf(programs.stream().map(Program::part).toList());
-        for (Program program : programs) {
-            Part part = RIVALS.get(program.name());
+    public static List<DetectedProblem> surroundings(HostEnvironment environment, List<ProcessInfo> programs) {
+        List<DetectedProblem> found = new ArrayList<>();
+        Set<Part> parts = Set.copyOf(programs.stream().map(ProcessInfo::part).toList());
+        for (ProcessInfo program : programs) {
+            Part part = COMPETING_PROGRAMS.get(program.name());
             if (program.part() == Part.FOREIGN && part != null && parts.contains(part)) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.RIVAL_RUNS,
                                 "program",
                                 program.name(),
                                 "unit",
                                 UNITS.getOrDefault(program.name(), program.name()),
                                 "part",
-                                word(part)));
+                                commandName(part)));
             }
         }
-        for (String unit : around.startAtBoot()) {
+        for (String unit : environment.startAtBoot()) {
             Part part =
                     switch (unit) {
                         case "haproxy" -> Part.PROXY;
@@ -164,25 +164,25 @@ public final class MachineChecks {
                     };
             if (parts.contains(part)
                     && found.stream().noneMatch(each -> unit.equals(each.values().get("unit")))) {
-                found.add(Found.of(Problem.RIVAL_STARTS, "unit", unit, "part", word(part)));
+                found.add(DetectedProblem.of(Problem.RIVAL_STARTS, "unit", unit, "part", commandName(part)));
             }
         }
-        for (String off : around.protectionsOff()) {
-            found.add(Found.of(Problem.PROTECTION_OFF, "protection", off));
+        for (String off : environment.protectionsOff()) {
+            found.add(DetectedProblem.of(Problem.PROTECTION_OFF, "protection", off));
         }
         return found;
     }
 
-    private static String word(Part part) {
+    private static String commandName(Part part) {
         return "aplomb " + part.name().toLowerCase(Locale.ROOT);
     }
 
-    static String named(Program program) {
+    static String describe(ProcessInfo program) {
         return "%s (%d)"
                 .formatted(
                         program.part() == Part.OTHER || program.part() == Part.FOREIGN
                                 ? program.name()
-                                : word(program.part()),
+                                : commandName(program.part()),
                         program.pid());
     }
 

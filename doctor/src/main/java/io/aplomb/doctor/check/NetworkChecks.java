@@ -8,13 +8,13 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Firewall;
-import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.Listener;
 import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.Lookup;
-import io.aplomb.doctor.facts.Opening;
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.RequiredPort;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.doctor.facts.ProxyFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,9 +40,9 @@ public final class NetworkChecks {
     public static final String LOCAL_PORTS = "net.ipv4.ip_local_port_range";
 
     /** The recommended accept queue length, and the kernel's default. */
-    public static final long USUAL_QUEUE = 4096;
+    public static final long DEFAULT_ACCEPT_QUEUE = 4096;
 
-    private static final long USUAL_PORTS = 28_232;
+    private static final long DEFAULT_LOCAL_PORTS = 28_232;
 
     /** File descriptors that a proxy needs without any clients. */
     private static final long SPARE_FILES = 100;
@@ -55,17 +55,17 @@ public final class NetworkChecks {
     private NetworkChecks() {}
 
     /** Checks that the load balancer can bind addresses that another machine may currently hold. */
-    public static List<Found> addresses(
-            Configurations wanted, List<LocalAddress> local, Kernel kernel) {
-        List<Found> found = new ArrayList<>();
-        Set<IpAddress> virtual = VirtualAddresses.of(wanted);
-        for (ProxyFile file : wanted.proxies()) {
-            for (Bind bind : Openings.binds(file)) {
-                IpAddress address = wandering(bind, local, virtual);
+    public static List<DetectedProblem> addresses(
+            Configurations configs, List<LocalAddress> local, KernelSettings kernel) {
+        List<DetectedProblem> found = new ArrayList<>();
+        Set<IpAddress> virtual = VirtualAddresses.of(configs);
+        for (ProxyFile file : configs.proxies()) {
+            for (Bind bind : RequiredPorts.binds(file)) {
+                IpAddress address = floatingAddress(bind, local, virtual);
                 String setting = address != null && address.v6() ? NONLOCAL_V6 : NONLOCAL_V4;
                 if (address != null && kernel.isOff(setting)) {
                     found.add(
-                            Found.of(
+                            DetectedProblem.of(
                                     Problem.NONLOCAL_BIND,
                                     "place",
                                     bind.position(),
@@ -80,7 +80,7 @@ public final class NetworkChecks {
     }
 
     /** Returns the listener's address if it is not always local: a virtual IP, or an address that no interface has now. Returns null otherwise. */
-    public static @Nullable IpAddress wandering(
+    public static @Nullable IpAddress floatingAddress(
             Bind bind, List<LocalAddress> local, Set<IpAddress> virtual) {
         return bind.endpoint() instanceof EndpointSpec.Inet(var address, var _)
                         && address != null
@@ -94,8 +94,8 @@ public final class NetworkChecks {
     }
 
     /** Checks the ARP and reverse-path settings that IPVS direct routing and tunneling depend on. */
-    public static List<Found> routing(List<LocalAddress> local, Kernel kernel) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> routing(List<LocalAddress> local, KernelSettings kernel) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (LocalAddress hidden : local) {
             if (!hidden.interfaceName().equals("lo")
                     || hidden.address().isLoopback()
@@ -107,7 +107,7 @@ public final class NetworkChecks {
                         && visible.reaches(hidden.address())
                         && effective(kernel, visible.interfaceName(), "arp_ignore") == 0) {
                     found.add(
-                            Found.of(
+                            DetectedProblem.of(
                                     Problem.ARP_ANSWERS,
                                     "address",
                                     hidden.address(),
@@ -118,22 +118,22 @@ public final class NetworkChecks {
         }
         boolean tunnel = local.stream().anyMatch(each -> each.interfaceName().equals(TUNNEL));
         if (tunnel && effective(kernel, TUNNEL, "rp_filter") == 1) {
-            found.add(Found.of(Problem.REVERSE_PATH, "interface", TUNNEL));
+            found.add(DetectedProblem.of(Problem.REVERSE_PATH, "interface", TUNNEL));
         }
         return found;
     }
 
     /** Returns the effective value, which is the higher of the two (ip-sysctl, "conf/interface"). */
-    private static long effective(Kernel kernel, String interfaceName, String setting) {
+    private static long effective(KernelSettings kernel, String interfaceName, String setting) {
         return Math.max(
                 kernel.number("net.ipv4.conf.all." + setting, 0),
                 kernel.number("net.ipv4.conf." + interfaceName + "." + setting, 0));
     }
 
     /** Checks that the machine can handle the configured number of connections. */
-    public static List<Found> capacity(
-            List<ProxyFile> proxies, List<Program> programs, Kernel kernel) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> capacity(
+            List<ProxyFile> proxies, List<ProcessInfo> programs, KernelSettings kernel) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (ProxyFile file : proxies) {
             ProxyConfig config = file.config();
             if (config == null || config.global().maxConn() == 0) {
@@ -141,15 +141,15 @@ public final class NetworkChecks {
             }
             long connections = config.global().maxConn();
             long needed = neededFiles(config);
-            for (Program program : programs) {
+            for (ProcessInfo program : programs) {
                 if (program.part() == Part.PROXY
                         && program.files().equals(file.files())
                         && program.openFiles() < needed) {
                     found.add(
-                            Found.of(
+                            DetectedProblem.of(
                                     Problem.OPEN_FILES,
                                     "program",
-                                    MachineChecks.named(program),
+                                    MachineChecks.describe(program),
                                     "limit",
                                     program.openFiles(),
                                     "needed",
@@ -158,23 +158,23 @@ public final class NetworkChecks {
                                     connections));
                 }
             }
-            long queue = kernel.number(ACCEPT_QUEUE, USUAL_QUEUE);
-            if (queue < Math.min(connections, USUAL_QUEUE)) {
+            long queue = kernel.number(ACCEPT_QUEUE, DEFAULT_ACCEPT_QUEUE);
+            if (queue < Math.min(connections, DEFAULT_ACCEPT_QUEUE)) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.ACCEPT_QUEUE,
                                 "file",
                                 file.name(),
                                 "queue",
                                 queue,
                                 "wanted",
-                                USUAL_QUEUE));
+                                DEFAULT_ACCEPT_QUEUE));
             }
             long ports = localPorts(kernel);
             long perServer = connectionsPerServer(config);
             if (perServer > ports) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.LOCAL_PORTS,
                                 "file",
                                 file.name(),
@@ -193,11 +193,11 @@ public final class NetworkChecks {
     }
 
     /** Returns the size of the ephemeral port range. */
-    public static long localPorts(Kernel kernel) {
+    public static long localPorts(KernelSettings kernel) {
         String[] ends = kernel.settings().getOrDefault(LOCAL_PORTS, "").strip().split("\\s+");
         return ends.length == 2 && ends[0].matches("\\d{1,5}") && ends[1].matches("\\d{1,5}")
                 ? Long.parseLong(ends[1]) - Long.parseLong(ends[0]) + 1
-                : USUAL_PORTS;
+                : DEFAULT_LOCAL_PORTS;
     }
 
     /** Returns the most connections that any one server may receive; 0 if there are no servers. */
@@ -216,24 +216,24 @@ public final class NetworkChecks {
     }
 
     /** Checks that the configured ports are neither taken by other programs nor bound twice. */
-    public static List<Found> ports(
-            List<ProxyFile> proxies, List<Listener> listeners, List<Program> programs) {
-        List<Found> found = new ArrayList<>();
-        Map<Integer, Program> byPid = new HashMap<>();
+    public static List<DetectedProblem> ports(
+            List<ProxyFile> proxies, List<Listener> listeners, List<ProcessInfo> programs) {
+        List<DetectedProblem> found = new ArrayList<>();
+        Map<Integer, ProcessInfo> byPid = new HashMap<>();
         programs.forEach(program -> byPid.put(program.pid(), program));
         List<Bind> earlier = new ArrayList<>();
         for (ProxyFile file : proxies) {
-            List<Bind> own = Openings.binds(file);
+            List<Bind> own = RequiredPorts.binds(file);
             for (Bind bind : own) {
                 if (bind.endpoint() instanceof EndpointSpec.Inet(var address, var port)) {
                     listeners.stream()
-                            .filter(each -> each.pid() > 0 && each.bars(address, port))
+                            .filter(each -> each.pid() > 0 && each.conflictsWith(address, port))
                             .filter(each -> !serves(byPid.get(each.pid()), file))
                             .findFirst()
                             .ifPresent(
                                     each ->
                                             found.add(
-                                                    Found.of(
+                                                    DetectedProblem.of(
                                                             Problem.PORT_TAKEN,
                                                             "place",
                                                             bind.position(),
@@ -250,7 +250,7 @@ public final class NetworkChecks {
                             .ifPresent(
                                     each ->
                                             found.add(
-                                                    Found.of(
+                                                    DetectedProblem.of(
                                                             Problem.PORT_TWICE,
                                                             "place",
                                                             bind.position(),
@@ -265,7 +265,7 @@ public final class NetworkChecks {
         return found;
     }
 
-    private static boolean serves(@Nullable Program program, ProxyFile file) {
+    private static boolean serves(@Nullable ProcessInfo program, ProxyFile file) {
         return program != null
                 && program.part() == Part.PROXY
                 && program.files().equals(file.files());
@@ -273,56 +273,56 @@ public final class NetworkChecks {
 
     private static boolean clash(Bind bind, @Nullable IpAddress address, int port) {
         return bind.endpoint() instanceof EndpointSpec.Inet(var other, var otherPort)
-                && new Listener(other, otherPort, 0, "").bars(address, port);
+                && new Listener(other, otherPort, 0, "").conflictsWith(address, port);
     }
 
     /** Checks that the firewall admits the required traffic. */
-    public static List<Found> firewall(Firewall firewall, List<Opening> openings) {
-        List<Found> found = new ArrayList<>();
-        for (Opening opening : openings) {
-            PacketPath.barriers(firewall, opening).stream()
+    public static List<DetectedProblem> firewall(Firewall firewall, List<RequiredPort> requiredPorts) {
+        List<DetectedProblem> found = new ArrayList<>();
+        for (RequiredPort requiredPort : requiredPorts) {
+            PacketPath.blockingChains(firewall, requiredPort).stream()
                     .findFirst()
                     .ifPresent(
                             chain ->
                                     found.add(
-                                            Found.of(
+                                            DetectedProblem.of(
                                                     Problem.FIREWALL_CLOSED,
                                                     "opening",
-                                                    opening.text(),
+                                                    requiredPort.text(),
                                                     "user",
-                                                    opening.user(),
+                                                    requiredPort.user(),
                                                     "chain",
                                                     chain.table() + " " + chain.name(),
                                                     "command",
-                                                    command(firewall, opening))));
+                                                    command(firewall, requiredPort))));
         }
         return found;
     }
 
     /** Returns the command that opens the port, which depends on the firewall manager. */
-    public static String command(Firewall firewall, Opening opening) {
-        String port = opening.port() + "/" + opening.protocol();
+    public static String command(Firewall firewall, RequiredPort requiredPort) {
+        String port = requiredPort.port() + "/" + requiredPort.protocol();
         return switch (firewall.manager()) {
             case "firewalld" ->
                     "firewall-cmd --permanent %s && firewall-cmd --reload"
                             .formatted(
-                                    opening.port() == 0
-                                            ? "--add-protocol=" + opening.protocol()
+                                    requiredPort.port() == 0
+                                            ? "--add-protocol=" + requiredPort.protocol()
                                             : "--add-port=" + port);
             case "ufw" ->
-                    opening.port() == 0
-                            ? "ufw allow proto %s from any to any".formatted(opening.protocol())
+                    requiredPort.port() == 0
+                            ? "ufw allow proto %s from any to any".formatted(requiredPort.protocol())
                             : "ufw allow " + port;
             default -> "aplomb system apply";
         };
     }
 
     /** Checks that host names resolve, quickly and to usable addresses. */
-    public static List<Found> names(String machine, List<Lookup> lookups, boolean inCluster) {
-        List<Found> found = new ArrayList<>();
-        Set<String> told = new HashSet<>();
+    public static List<DetectedProblem> names(String machine, List<Lookup> lookups, boolean inCluster) {
+        List<DetectedProblem> found = new ArrayList<>();
+        Set<String> reported = new HashSet<>();
         for (Lookup lookup : lookups) {
-            if (!told.add(lookup.name())) {
+            if (!reported.add(lookup.name())) {
                 continue;
             }
             List<IpAddress> addresses =
@@ -331,12 +331,12 @@ public final class NetworkChecks {
                             .filter(Objects::nonNull)
                             .toList();
             if (addresses.isEmpty()) {
-                found.add(Found.of(Problem.NAME_UNKNOWN, "name", lookup.name()));
+                found.add(DetectedProblem.of(Problem.NAME_UNKNOWN, "name", lookup.name()));
             } else if (inCluster
                     && lookup.name().equals(machine)
                     && addresses.stream().allMatch(IpAddress::isLoopback)) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.OWN_NAME_LOOPBACK,
                                 "name",
                                 machine,
@@ -345,7 +345,7 @@ public final class NetworkChecks {
             }
             if (lookup.tookMs() > SLOW_LOOKUP_MS) {
                 found.add(
-                        Found.of(
+                        DetectedProblem.of(
                                 Problem.RESOLVER_SLOW,
                                 "name",
                                 lookup.name(),

@@ -4,7 +4,7 @@ import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Condition;
 import io.aplomb.doctor.facts.Firewall.Rule;
-import io.aplomb.doctor.facts.Opening;
+import io.aplomb.doctor.facts.RequiredPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,79 +12,79 @@ import java.util.Optional;
 /** Traces an incoming packet through the firewall rules. Rules may test unknown attributes, such as the sender, so the result can be indeterminate. */
 public final class PacketPath {
     /** The kernel's limit on nested chains (NFT_JUMP_STACK_SIZE). */
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
 
     private static final String LOOPBACK = "lo";
     private static final String NEW = "new";
 
     private final Firewall firewall;
-    private final Opening packet;
+    private final RequiredPort packet;
 
     /** Whether a rule that might match would accept the packet. */
-    private boolean perhaps;
+    private boolean possiblyAccepted;
 
-    private PacketPath(Firewall firewall, Opening packet) {
+    private PacketPath(Firewall firewall, RequiredPort packet) {
         this.firewall = firewall;
         this.packet = packet;
     }
 
     /** The result of traversing a chain. */
-    private enum End {
+    private enum ChainResult {
         ACCEPTED,
         DROPPED,
         UNDECIDED
     }
 
     /** Returns the chains that certainly drop the first packet of a new connection; empty if none does. */
-    public static List<Chain> barriers(Firewall firewall, Opening opening) {
-        List<Chain> barriers = new ArrayList<>();
+    public static List<Chain> blockingChains(Firewall firewall, RequiredPort requiredPort) {
+        List<Chain> blockingChains = new ArrayList<>();
         for (Chain chain : firewall.chains()) {
             if (chain.input()) {
-                PacketPath path = new PacketPath(firewall, opening);
-                End end = path.through(chain, 0);
+                PacketPath path = new PacketPath(firewall, requiredPort);
+                ChainResult result = path.traverse(chain, 0);
                 boolean dropped =
-                        end == End.DROPPED
-                                || (end == End.UNDECIDED
+                        result == ChainResult.DROPPED
+                                || (result == ChainResult.UNDECIDED
                                         && chain.policy() == Firewall.Verdict.DROP);
-                if (dropped && !path.perhaps) {
-                    barriers.add(chain);
+                if (dropped && !path.possiblyAccepted) {
+                    blockingChains.add(chain);
                 }
             }
         }
-        return barriers;
+        return blockingChains;
     }
 
-    private End through(Chain chain, int depth) {
+    private ChainResult traverse(Chain chain, int depth) {
         for (Rule rule : chain.rules()) {
             Optional<Boolean> applies = applies(rule.conditions());
             if (applies.isPresent() && !applies.get()) {
                 continue;
             }
-            boolean sure = applies.isPresent();
+            boolean certain = applies.isPresent();
             switch (rule.verdict()) {
                 case ACCEPT -> {
-                    if (sure) {
-                        return End.ACCEPTED;
+                    if (certain) {
+                        return ChainResult.ACCEPTED;
                     }
-                    perhaps = true;
+                    possiblyAccepted = true;
                 }
                 case DROP -> {
-                    if (sure) {
-                        return End.DROPPED;
+                    if (certain) {
+                        return ChainResult.DROPPED;
                     }
                 }
                 case RETURN -> {
-                    if (sure) {
-                        return End.UNDECIDED;
+                    if (certain) {
+                        return ChainResult.UNDECIDED;
                     }
                 }
                 case JUMP, GOTO -> {
-                    End end = called(rule.target(), chain, depth);
-                    if (end == End.ACCEPTED && !sure) {
-                        perhaps = true;
-                    } else if (sure
-                            && (end != End.UNDECIDED || rule.verdict() == Firewall.Verdict.GOTO)) {
-                        return end;
+                    ChainResult result = traverseNamed(rule.target(), chain, depth);
+                    if (result == ChainResult.ACCEPTED && !certain) {
+                        possiblyAccepted = true;
+                    } else if (certain
+                            && (result != ChainResult.UNDECIDED || rule.verdict() == Firewall.Verdict.GOTO)) {
+                        return result;
                     }
                 }
                 case CONTINUE -> {
@@ -92,32 +92,32 @@ public final class PacketPath {
                 }
             }
         }
-        return End.UNDECIDED;
+        return ChainResult.UNDECIDED;
     }
 
-    private End called(String name, Chain from, int depth) {
-        if (depth == DEEPEST) {
-            return End.UNDECIDED;
+    private ChainResult traverseNamed(String name, Chain from, int depth) {
+        if (depth == MAX_DEPTH) {
+            return ChainResult.UNDECIDED;
         }
         for (Chain chain : firewall.chains()) {
             if (chain.table().equals(from.table()) && chain.name().equals(name)) {
-                return through(chain, depth + 1);
+                return traverse(chain, depth + 1);
             }
         }
-        return End.UNDECIDED;
+        return ChainResult.UNDECIDED;
     }
 
     /** Returns whether all conditions hold; empty if that cannot be determined. */
     private Optional<Boolean> applies(List<Condition> conditions) {
-        boolean sure = true;
+        boolean certain = true;
         for (Condition condition : conditions) {
             Optional<Boolean> holds = holds(condition);
             if (holds.isPresent() && !holds.get()) {
                 return holds;
             }
-            sure &= holds.isPresent();
+            certain &= holds.isPresent();
         }
-        return sure ? Optional.of(true) : Optional.empty();
+        return certain ? Optional.of(true) : Optional.empty();
     }
 
     private Optional<Boolean> holds(Condition condition) {

@@ -1,6 +1,6 @@
 package io.aplomb.doctor.check;
 
-import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.Lookup;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,17 +9,17 @@ import java.util.List;
 /** Checks for inconsistencies between machines. */
 public final class PlatformChecks {
     /** Beyond this skew, logs are hard to correlate, and caches and cookies expire at the wrong time. */
-    private static final long CLOCK_MS = 1_000;
+    private static final long MAX_CLOCK_SKEW_MS = 1_000;
 
     private PlatformChecks() {}
 
     /** Compares another machine with this one. The problems are attributed to the other machine. @param askedMs the local time of the request @param receivedMs the local time of the response */
-    public static List<Found> compare(Card here, Card other, long askedMs, long receivedMs) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> compare(NodeSummary here, NodeSummary other, long askedMs, long receivedMs) {
+        List<DetectedProblem> found = new ArrayList<>();
         long aheadMs = aheadMs(other, askedMs + other.tookMs(), receivedMs);
-        if (Math.abs(aheadMs) > CLOCK_MS) {
+        if (Math.abs(aheadMs) > MAX_CLOCK_SKEW_MS) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.CLOCK_DIFFERS,
                             "time",
                             (aheadMs > 0 ? "+" : "-") + seconds(Math.abs(aheadMs)),
@@ -28,7 +28,7 @@ public final class PlatformChecks {
         }
         if (!other.zone().equals(here.zone())) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.TIME_ZONE_DIFFERS,
                             "zone",
                             other.zone(),
@@ -39,7 +39,7 @@ public final class PlatformChecks {
         }
         if (!other.version().equals(here.version())) {
             found.add(
-                    Found.of(
+                    DetectedProblem.of(
                             Problem.VERSION_DIFFERS,
                             "version",
                             other.version(),
@@ -52,7 +52,7 @@ public final class PlatformChecks {
             for (Lookup own : here.names()) {
                 if (there.name().equals(own.name()) && differ(own, there)) {
                     found.add(
-                            Found.of(
+                            DetectedProblem.of(
                                     Problem.NAMES_DIFFER,
                                     "name",
                                     own.name(),
@@ -69,7 +69,7 @@ public final class PlatformChecks {
     }
 
     /** Returns the smallest clock offset that is consistent with the round-trip time. */
-    private static long aheadMs(Card other, long earliestMs, long latestMs) {
+    private static long aheadMs(NodeSummary other, long earliestMs, long latestMs) {
         return Math.max(0, other.atMs() - latestMs) + Math.min(0, other.atMs() - earliestMs);
     }
 

@@ -14,9 +14,9 @@ public final class VirtualAddresses {
     private VirtualAddresses() {}
 
     /** Returns all virtual IPs in the configurations. */
-    public static Set<IpAddress> of(Configurations wanted) {
+    public static Set<IpAddress> of(Configurations configs) {
         Set<IpAddress> all = new HashSet<>();
-        for (RouterFile file : wanted.routers()) {
+        for (RouterFile file : configs.routers()) {
             if (file.config() != null) {
                 for (Instance instance : file.config().instances()) {
                     instance.addresses().forEach(each -> all.add(each.address()));
@@ -24,14 +24,14 @@ public final class VirtualAddresses {
                 }
             }
         }
-        for (ClusterFile cluster : wanted.clusters()) {
+        for (ClusterFile cluster : configs.clusters()) {
             add(cluster.base().childOrEmpty("configuration").childOrEmpty("resources"), all);
         }
         return all;
     }
 
-    private static void add(Element in, Set<IpAddress> all) {
-        for (Element child : in.children()) {
+    private static void add(Element parent, Set<IpAddress> all) {
+        for (Element child : parent.children()) {
             if (child.attribute("type", "").startsWith("IPaddr")) {
                 for (Element pair : child.childOrEmpty("instance_attributes").children("nvpair")) {
                     IpAddress address = IpAddress.parse(pair.attribute("value", ""));

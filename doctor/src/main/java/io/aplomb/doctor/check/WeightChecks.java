@@ -1,7 +1,7 @@
 package io.aplomb.doctor.check;
 
 import io.aplomb.doctor.check.Problem.Severity;
-import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
@@ -19,14 +19,14 @@ public final class WeightChecks {
     private WeightChecks() {}
 
     /** Returns the problems of all files, in file order. */
-    public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard, boolean french) {
-        List<Found> found = new ArrayList<>();
+    public static List<DetectedProblem> of(List<RouterFile> files, List<ReceivedAdvert> adverts, boolean french) {
+        List<DetectedProblem> found = new ArrayList<>();
         for (RouterFile file : files) {
             VrrpConfig config = file.config();
             if (config != null) {
-                for (Advice advice : VrrpAdvice.about(config, peers(file, files, heard))) {
+                for (Advice advice : VrrpAdvice.analyze(config, peers(file, files, adverts))) {
                     if (matters(config, advice)) {
-                        found.add(told(file, config, advice, french));
+                        found.add(toProblem(file, config, advice, french));
                     }
                 }
             }
@@ -42,7 +42,7 @@ public final class WeightChecks {
                         .isPresent();
     }
 
-    private static Found told(RouterFile file, VrrpConfig config, Advice advice, boolean french) {
+    private static DetectedProblem toProblem(RouterFile file, VrrpConfig config, Advice advice, boolean french) {
         Severity severity =
                 switch (advice.severity()) {
                     case ERROR -> Severity.ERROR;
@@ -50,7 +50,7 @@ public final class WeightChecks {
                     case NOTICE -> Severity.ADVICE;
                 };
         Optional<Instance> instance = config.instance(advice.router());
-        return Found.as(
+        return DetectedProblem.withSeverity(
                 Problem.WEIGHTS,
                 severity,
                 "place",
@@ -63,9 +63,9 @@ public final class WeightChecks {
 
     /** Returns the peers' priority ranges by VRID. */
     private static Map<Integer, PeerPriorities> peers(
-            RouterFile own, List<RouterFile> files, List<HeardAdvert> heard) {
+            RouterFile own, List<RouterFile> files, List<ReceivedAdvert> adverts) {
         Map<Integer, PeerPriorities> peers = new HashMap<>();
-        for (HeardAdvert advert : heard) {
+        for (ReceivedAdvert advert : adverts) {
             if (advert.trouble().isEmpty()) {
                 add(peers, advert.virtualRouterId(), advert.priority());
             }

@@ -34,7 +34,7 @@ public record Firewall(String manager, List<Chain> chains) {
     }
 
     /** Returns a copy without the matching rules. */
-    public Firewall without(Predicate<Rule> some) {
+    public Firewall without(Predicate<Rule> excluded) {
         return new Firewall(
                 manager,
                 chains.stream()
@@ -46,7 +46,7 @@ public record Firewall(String manager, List<Chain> chains) {
                                                 chain.input,
                                                 chain.policy,
                                                 chain.rules.stream()
-                                                        .filter(some.negate())
+                                                        .filter(excluded.negate())
                                                         .toList()))
                         .toList());
     }

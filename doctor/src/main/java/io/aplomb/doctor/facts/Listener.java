@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public record Listener(@Nullable IpAddress address, int port, int pid, String program) {
 
     /** Returns whether this socket prevents binding the given address and port. */
-    public boolean bars(@Nullable IpAddress wanted, int wantedPort) {
-        return port == wantedPort && (address == null || wanted == null || address.equals(wanted));
+    public boolean conflictsWith(@Nullable IpAddress otherAddress, int otherPort) {
+        return port == otherPort && (address == null || otherAddress == null || address.equals(otherAddress));
     }
 }

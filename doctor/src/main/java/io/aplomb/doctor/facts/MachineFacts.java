@@ -4,18 +4,18 @@ import java.util.List;
 
 /** Immutable snapshot of everything gathered about a machine. @param card the attributes for comparison with other machines */
 public record MachineFacts(
-        Card card,
-        Clock clock,
-        Kernel kernel,
-        Memory memory,
-        Surroundings surroundings,
+        NodeSummary card,
+        ClockStatus clock,
+        KernelSettings kernel,
+        MemoryInfo memory,
+        HostEnvironment surroundings,
         List<Disk> disks,
-        List<Program> programs,
+        List<ProcessInfo> programs,
         List<Listener> listeners,
         List<LocalAddress> addresses,
         List<Lookup> lookups,
         List<CertificateFile> certificates,
-        List<HeardAdvert> heard,
+        List<ReceivedAdvert> heard,
         Firewall firewall,
         Configurations configurations) {
 

@@ -12,15 +12,15 @@ import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.vip.cli.KeepalivedDisk;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.model.VrrpConfig;
-import io.aplomb.vip.node.MachineReview;
+import io.aplomb.vip.node.PreflightCheck;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,25 +44,25 @@ public final class ConfigurationReader {
             Pattern.compile("(?m)^\\s*(vrrp_instance|virtual_server|global_defs|vrrp_script)\\b");
     private static final Pattern PROXIES =
             Pattern.compile("(?m)^\\s*(global|defaults|frontend|backend|listen)\\b[^{;]*$");
-    private static final Pattern ORDERS = Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
+    private static final Pattern PCS_COMMANDS = Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
 
     private final String host;
     private final FileResolver files;
     private final KeepalivedFiles texts;
-    private final boolean here;
+    private final boolean local;
 
     private ConfigurationReader(
-            String host, FileResolver files, KeepalivedFiles texts, boolean here) {
+            String host, FileResolver files, KeepalivedFiles texts, boolean local) {
         this.host = host;
         this.files = files;
         this.texts = texts;
-        this.here = here;
+        this.local = local;
     }
 
-    /** Returns a reader for this machine's file system. @param host the machine's name @param here whether the configurations are meant for this machine, so that its programs, users and interfaces are checked */
-    public static ConfigurationReader ofMachine(String host, boolean here) {
+    /** Returns a reader for this machine's file system. @param host the machine's name @param local whether the configurations are meant for this machine, so that its programs, users and interfaces are checked */
+    public static ConfigurationReader ofMachine(String host, boolean local) {
         return new ConfigurationReader(
-                host, new DiskFiles(Path.of("").toAbsolutePath()), new KeepalivedDisk(), here);
+                host, new DiskFiles(Path.of("").toAbsolutePath()), new KeepalivedDisk(), local);
     }
 
     /** Returns a reader for another file system. */
@@ -80,7 +80,7 @@ public final class ConfigurationReader {
     }
 
     /** Reads the configurations of the running programs or, if none is running, those at the default locations. */
-    Configurations inForce(List<Program> programs) {
+    Configurations readActive(List<ProcessInfo> programs) {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
         for (List<String> names : named(programs, Part.PROXY, HAPROXY)) {
@@ -94,9 +94,9 @@ public final class ConfigurationReader {
 
     /** Verifies that all configurations could be read completely. @throws IOException listing each error with its position */
     static void requireAll(Configurations read) throws IOException {
-        for (Path usual : List.of(HAPROXY, KEEPALIVED)) {
-            if (!Files.notExists(usual) && !Files.isReadable(usual)) {
-                throw new IOException("cannot read " + usual + " as this user");
+        for (Path defaultPath : List.of(HAPROXY, KEEPALIVED)) {
+            if (!Files.notExists(defaultPath) && !Files.isReadable(defaultPath)) {
+                throw new IOException("cannot read " + defaultPath + " as this user");
             }
         }
         Diagnostics missing = new Diagnostics();
@@ -114,15 +114,15 @@ public final class ConfigurationReader {
         }
     }
 
-    private static Set<List<String>> named(List<Program> programs, Part part, Path usual) {
+    private static Set<List<String>> named(List<ProcessInfo> programs, Part part, Path defaultPath) {
         Set<List<String>> named = new LinkedHashSet<>();
-        for (Program program : programs) {
+        for (ProcessInfo program : programs) {
             if (program.part() == part && !program.files().isEmpty()) {
                 named.add(program.files());
             }
         }
-        if (named.isEmpty() && Files.isReadable(usual)) {
-            named.add(List.of(usual.toString()));
+        if (named.isEmpty() && Files.isReadable(defaultPath)) {
+            named.add(List.of(defaultPath.toString()));
         }
         return named;
     }
@@ -138,11 +138,11 @@ public final class ConfigurationReader {
             String text = Files.readString(path, StandardCharsets.ISO_8859_1);
             if (text.contains("<cib")) {
                 Diagnostics diagnostics = new Diagnostics();
-                Optional<Element> base = CibReader.read(Files.readString(path), name, diagnostics);
-                clusters.add(cluster(name, base, diagnostics.all()));
+                Optional<Element> cib = CibReader.read(Files.readString(path), name, diagnostics);
+                clusters.add(cluster(name, cib, diagnostics.all()));
             } else if (ROUTERS.matcher(text).find()) {
                 routers.add(routers(name));
-            } else if (ORDERS.matcher(text).find()) {
+            } else if (PCS_COMMANDS.matcher(text).find()) {
                 clusters.add(PcsScript.read(name, text, now));
             } else if (PROXIES.matcher(text).find()) {
                 proxies.add(proxy(List.of(name), Map.of()));
@@ -158,14 +158,14 @@ public final class ConfigurationReader {
     }
 
     private static ClusterFile cluster(
-            String name, Optional<Element> base, List<Diagnostic> diagnostics) {
-        Element root = base.orElseGet(() -> Element.of("cib", Map.of()));
+            String name, Optional<Element> cib, List<Diagnostic> diagnostics) {
+        Element root = cib.orElseGet(() -> Element.of("cib", Map.of()));
         return new ClusterFile(name, voters(root), root, diagnostics);
     }
 
     /** Returns the member nodes; guest and remote nodes do not vote. */
-    static List<String> voters(Element base) {
-        return base.childOrEmpty("configuration").childOrEmpty("nodes").children("node").stream()
+    static List<String> voters(Element cib) {
+        return cib.childOrEmpty("configuration").childOrEmpty("nodes").children("node").stream()
                 .filter(node -> node.attribute("type", "member").equals("member"))
                 .map(node -> node.attribute("uname", node.id()))
                 .toList();
@@ -179,7 +179,7 @@ public final class ConfigurationReader {
         try {
             for (Path file : ConfigurationFiles.expand(names, Path.of("").toAbsolutePath())) {
                 String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-                sources.add(new ConfigSource(shown(file, names), text));
+                sources.add(new ConfigSource(displayName(file, names), text));
             }
         } catch (ConfigurationFiles.MissingException | IOException unreadable) {
             return new ProxyFile(names, null, List.of(unreadable(names.getFirst(), unreadable)));
@@ -194,15 +194,15 @@ public final class ConfigurationReader {
     }
 
     /** Returns a file's name as the user gave it, if it was given explicitly. */
-    private static String shown(Path file, List<String> names) {
+    private static String displayName(Path file, List<String> names) {
         return names.stream()
                 .filter(name -> Path.of(name).toAbsolutePath().equals(file.toAbsolutePath()))
                 .findFirst()
                 .orElse(file.toString());
     }
 
-    private static Diagnostic unreadable(String name, Exception why) {
-        return Diagnostic.error(SourcePosition.ofFile(name), String.valueOf(why.getMessage()));
+    private static Diagnostic unreadable(String name, Exception cause) {
+        return Diagnostic.error(SourcePosition.ofFile(name), String.valueOf(cause.getMessage()));
     }
 
     private RouterFile routers(String name) {
@@ -213,8 +213,8 @@ public final class ConfigurationReader {
                         io.aplomb.vip.keepalived.LoadOptions.forHost(host, host.hashCode()));
         List<Diagnostic> diagnostics = new ArrayList<>(result.diagnostics());
         VrrpConfig config = result.config();
-        if (config != null && here) {
-            diagnostics.addAll(MachineReview.of(config).findings());
+        if (config != null && local) {
+            diagnostics.addAll(PreflightCheck.of(config).findings());
         }
         return new RouterFile(name, config, diagnostics);
     }

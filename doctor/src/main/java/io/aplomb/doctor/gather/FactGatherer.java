@@ -8,23 +8,23 @@ import io.aplomb.balancer.tls.CertificateReview;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.NodeFiles;
-import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.facts.CertificateFile;
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Disk;
 import io.aplomb.doctor.facts.Firewall;
-import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.Lookup;
 import io.aplomb.doctor.facts.MachineFacts;
-import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.RouterFile;
-import io.aplomb.linux.Accounts;
+import io.aplomb.linux.UserDatabase;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
-import io.aplomb.vip.node.AdvertEar;
+import io.aplomb.vip.node.AdvertSniffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,30 +57,30 @@ public final class FactGatherer {
     }
 
     /** A query that may fail for lack of permission. */
-    private interface Question<T> {
-        T answer() throws IOException;
+    private interface Query<T> {
+        T run() throws IOException;
     }
 
     /** Runs a query, or returns the fallback if it fails; what cannot be read is not examined. */
-    private static <T> T seen(Question<T> question, T otherwise) {
+    private static <T> T orElse(Query<T> query, T fallback) {
         try {
-            return question.answer();
-        } catch (IOException hidden) {
-            return otherwise;
+            return query.run();
+        } catch (IOException inaccessible) {
+            return fallback;
         }
     }
 
-    /** Collects all facts visible to this user. @param base the CIB of the local cluster; empty if there is none */
-    public MachineFacts gather(Optional<Element> base) {
+    /** Collects all facts visible to this user. @param cib the CIB of the local cluster; empty if there is none */
+    public MachineFacts gather(Optional<Element> cib) {
         long startNs = System.nanoTime();
-        List<Program> programs = seen(ProgramTable::read, List.of());
-        List<LocalAddress> addresses = seen(LocalFacts::addresses, List.of());
+        List<ProcessInfo> programs = orElse(ProgramTable::read, List.of());
+        List<LocalAddress> addresses = orElse(LocalFacts::addresses, List.of());
         Configurations configurations =
-                configurations(programs, seen(this::members, List.of()), base);
-        List<HeardAdvert> heard = heard(configurations);
+                configurations(programs, orElse(this::members, List.of()), cib);
+        List<ReceivedAdvert> received = receiveAdverts(configurations);
         List<Lookup> lookups = lookups(configurations);
         return new MachineFacts(
-                card(startNs, configurations, lookups),
+                summary(startNs, configurations, lookups),
                 LocalFacts.clock(),
                 LocalFacts.kernel(addresses),
                 LocalFacts.memory(),
@@ -91,28 +91,28 @@ public final class FactGatherer {
                 addresses,
                 lookups,
                 certificates(configurations),
-                heard,
-                seen(RunningFirewall::read, new Firewall("", List.of())),
+                received,
+                orElse(RunningFirewall::read, new Firewall("", List.of())),
                 configurations);
     }
 
     /** Collects the facts from which the operating system settings are derived. Omits the slow ones: adverts, name lookups, certificates and disks. @throws IOException if anything cannot be read, since an unknown requirement would be mistaken for an absent one */
-    public MachineFacts gatherForChanges(Optional<Element> base) throws IOException {
+    public MachineFacts gatherForChanges(Optional<Element> cib) throws IOException {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {
             throw new IOException("cannot read " + state + " as this user");
         }
-        List<Program> programs = ProgramTable.read();
+        List<ProcessInfo> programs = ProgramTable.read();
         List<LocalAddress> addresses = LocalFacts.addresses();
         List<Member> members = members();
-        if (base.isEmpty() && !members.isEmpty()) {
+        if (cib.isEmpty() && !members.isEmpty()) {
             throw new IOException(
                     "this machine belongs to a cluster, but its daemon does not respond:"
  + " see 'aplomb cluster status'");
         }
-        Configurations configurations = configurations(programs, members, base);
+        Configurations configurations = configurations(programs, members, cib);
         ConfigurationReader.requireAll(configurations);
         return new MachineFacts(
-                card(System.nanoTime(), configurations, List.of()),
+                summary(System.nanoTime(), configurations, List.of()),
                 LocalFacts.clock(),
                 LocalFacts.kernel(addresses),
                 LocalFacts.memory(),
@@ -129,11 +129,11 @@ public final class FactGatherer {
     }
 
     private Configurations configurations(
-            List<Program> programs, List<Member> members, Optional<Element> base) {
-        Configurations read = ConfigurationReader.ofMachine(machine, true).inForce(programs);
+            List<ProcessInfo> programs, List<Member> members, Optional<Element> cib) {
+        Configurations read = ConfigurationReader.ofMachine(machine, true).readActive(programs);
         List<String> voters = members.stream().filter(Member::votes).map(Member::name).toList();
         List<ClusterFile> clusters =
-                base.map(each -> List.of(new ClusterFile("cluster", voters, each, List.of())))
+                cib.map(each -> List.of(new ClusterFile("cluster", voters, each, List.of())))
                         .orElse(List.of());
         return new Configurations(read.proxies(), read.routers(), clusters, members);
     }
@@ -142,10 +142,10 @@ public final class FactGatherer {
         return new NodeFiles(state).membership().map(each -> each.members()).orElse(List.of());
     }
 
-    private Card card(long startNs, Configurations configurations, List<Lookup> lookups) {
+    private NodeSummary summary(long startNs, Configurations configurations, List<Lookup> lookups) {
         Set<String> nodes = new LinkedHashSet<>();
         configurations.members().forEach(member -> nodes.add(member.name()));
-        return new Card(
+        return new NodeSummary(
                 machine,
                 version,
                 System.currentTimeMillis(),
@@ -156,10 +156,10 @@ public final class FactGatherer {
 
     private List<Disk> disks() {
         List<Disk> disks = new ArrayList<>();
-        for (Path folder : List.of(state, LOGS)) {
+        for (Path directory : List.of(state, LOGS)) {
             try {
-                disks.add(LocalFacts.disk(folder, folder.equals(state)));
-            } catch (IOException hidden) {
+                disks.add(LocalFacts.disk(directory, directory.equals(state)));
+            } catch (IOException inaccessible) {
                 // Skip a file system that cannot be examined.
             }
         }
@@ -215,38 +215,38 @@ public final class FactGatherer {
     private static CertificateFile certificate(CertificateReview review, String user) {
         return new CertificateFile(
                 review.file(),
-                review.trouble(),
+                review.error(),
                 review.untilMs(),
                 review.names(),
-                review.chainEnds(),
-                review.keyFits(),
+                review.chainComplete(),
+                review.keyMatches(),
                 user,
-                user.isEmpty() || reads(user, Path.of(review.file())));
+                user.isEmpty() || canRead(user, Path.of(review.file())));
     }
 
-    private static boolean reads(String user, Path file) {
-        Optional<Accounts.User> account = Accounts.user(user);
+    private static boolean canRead(String user, Path file) {
+        Optional<UserDatabase.User> account = UserDatabase.user(user);
         try {
-            return account.isEmpty() || FileRights.reads(account.get(), file);
-        } catch (IOException hidden) {
+            return account.isEmpty() || FilePermissions.canRead(account.get(), file);
+        } catch (IOException inaccessible) {
             return true;
         }
     }
 
-    private static List<HeardAdvert> heard(Configurations configurations) {
-        List<HeardAdvert> heard = new ArrayList<>();
+    private static List<ReceivedAdvert> receiveAdverts(Configurations configurations) {
+        List<ReceivedAdvert> received = new ArrayList<>();
         for (RouterFile file : configurations.routers()) {
             VrrpConfig config = file.config();
             if (config != null && !config.instances().isEmpty()) {
                 try {
-                    AdvertEar.listen(config, Duration.ofNanos(advertTimeNs(config)))
-                            .forEach(each -> heard.add(advert(each)));
+                    AdvertSniffer.listen(config, Duration.ofNanos(advertTimeNs(config)))
+                            .forEach(each -> received.add(advert(each)));
                 } catch (IOException refused) {
                     // This user may not capture adverts.
                 }
             }
         }
-        return heard;
+        return received;
     }
 
     /** Returns how long to listen: 1.5 times the longest advert interval, up to the maximum. */
@@ -256,13 +256,13 @@ public final class FactGatherer {
         return Math.min(slowestNs + slowestNs / 2, LONGEST_ADVERT_NS);
     }
 
-    private static HeardAdvert advert(AdvertEar.Heard heard) {
-        return new HeardAdvert(
-                heard.interfaceName(),
-                heard.source().toString(),
-                heard.virtualRouterId(),
-                heard.priority(),
-                heard.addresses().stream().map(Object::toString).toList(),
-                heard.trouble());
+    private static ReceivedAdvert advert(AdvertSniffer.ObservedAdvert received) {
+        return new ReceivedAdvert(
+                received.interfaceName(),
+                received.source().toString(),
+                received.virtualRouterId(),
+                received.priority(),
+                received.addresses().stream().map(Object::toString).toList(),
+                received.discardReason());
     }
 }

@@ -52,41 +52,41 @@ final class FirewallReader {
     }
 
     private List<Chain> chains(JsonObject all) {
-        List<JsonObject> heads = new ArrayList<>();
+        List<JsonObject> definitions = new ArrayList<>();
         JsonArray parts = all.getAsJsonArray("nftables");
         for (JsonElement part : parts) {
             JsonObject set = part.getAsJsonObject().getAsJsonObject("set");
             if (set != null && set.has("elem")) {
-                sets.put(place(set, "name"), set.get("elem"));
+                sets.put(qualifiedName(set, "name"), set.get("elem"));
             }
         }
         for (JsonElement part : parts) {
             JsonObject chain = part.getAsJsonObject().getAsJsonObject("chain");
             if (chain != null) {
-                heads.add(chain);
-                rules.put(place(chain, "name"), new ArrayList<>());
+                definitions.add(chain);
+                rules.put(qualifiedName(chain, "name"), new ArrayList<>());
             }
             JsonObject rule = part.getAsJsonObject().getAsJsonObject("rule");
             if (rule != null) {
-                List<Rule> list = rules.get(place(rule, "chain"));
+                List<Rule> list = rules.get(qualifiedName(rule, "chain"));
                 if (list != null) {
                     list.addAll(rules(rule));
                 }
             }
         }
-        return heads.stream().map(this::chain).toList();
+        return definitions.stream().map(this::chain).toList();
     }
 
-    private Chain chain(JsonObject head) {
+    private Chain chain(JsonObject definition) {
         return new Chain(
-                text(head, "family") + " " + text(head, "table"),
-                text(head, "name"),
-                text(head, "hook").equals("input") && FAMILIES.contains(text(head, "family")),
-                text(head, "policy").equals("drop") ? Verdict.DROP : Verdict.ACCEPT,
-                rules.getOrDefault(place(head, "name"), List.of()));
+                text(definition, "family") + " " + text(definition, "table"),
+                text(definition, "name"),
+                text(definition, "hook").equals("input") && FAMILIES.contains(text(definition, "family")),
+                text(definition, "policy").equals("drop") ? Verdict.DROP : Verdict.ACCEPT,
+                rules.getOrDefault(qualifiedName(definition, "name"), List.of()));
     }
 
-    private static String place(JsonObject part, String name) {
+    private static String qualifiedName(JsonObject part, String name) {
         return text(part, "family") + " " + text(part, "table") + " " + text(part, name);
     }
 
@@ -105,7 +105,7 @@ final class FirewallReader {
             Verdict verdict = VERDICTS.get(name);
             if (verdict != null) {
                 String target = body.isJsonObject() ? text(body.getAsJsonObject(), "target") : "";
-                return List.of(made(rule, conditions, verdict, target));
+                return List.of(newRule(rule, conditions, verdict, target));
             }
             switch (name) {
                 case "match" -> conditions.add(match(body.getAsJsonObject(), table));
@@ -118,10 +118,10 @@ final class FirewallReader {
                 default -> conditions.add(new Condition.Other());
             }
         }
-        return List.of(made(rule, conditions, Verdict.CONTINUE, ""));
+        return List.of(newRule(rule, conditions, Verdict.CONTINUE, ""));
     }
 
-    private static Rule made(
+    private static Rule newRule(
             JsonObject rule, List<Condition> conditions, Verdict verdict, String target) {
         JsonElement handle = rule.get("handle");
         return new Rule(
@@ -142,13 +142,13 @@ final class FirewallReader {
         }
         for (JsonElement entry : entries.getAsJsonArray()) {
             JsonElement key = entry.getAsJsonArray().get(0);
-            JsonObject order = entry.getAsJsonArray().get(1).getAsJsonObject();
-            String name = order.keySet().iterator().next();
+            JsonObject statement = entry.getAsJsonArray().get(1).getAsJsonObject();
+            String name = statement.keySet().iterator().next();
             List<Condition> own = new ArrayList<>(conditions);
             own.add(condition(map.get("key"), key, false, table));
-            JsonElement body = order.get(name);
+            JsonElement body = statement.get(name);
             all.add(
-                    made(
+                    newRule(
                             rule,
                             own,
                             VERDICTS.getOrDefault(name, Verdict.CONTINUE),
@@ -168,19 +168,19 @@ final class FirewallReader {
 
     private Condition condition(
             JsonElement left, JsonElement right, boolean negated, String table) {
-        String asked = asked(left);
+        String attribute = testedAttribute(left);
         Optional<List<JsonElement>> values = values(right, table);
         if (values.isEmpty()) {
             return new Condition.Other();
         }
         List<String> names = values.get().stream().map(FirewallReader::name).toList();
-        return switch (asked) {
+        return switch (attribute) {
             case "protocol" -> new Condition.Protocol(names, negated);
             case "th", "tcp", "udp", "sctp" -> {
                 List<Range> ranges = new ArrayList<>();
                 values.get().forEach(value -> range(value).ifPresent(ranges::add));
                 yield ranges.size() == names.size()
-                        ? new Condition.Port(asked.equals("th") ? "" : asked, ranges, negated)
+                        ? new Condition.Port(attribute.equals("th") ? "" : attribute, ranges, negated)
                         : new Condition.Other();
             }
             case "state" -> new Condition.State(names, negated);
@@ -190,7 +190,7 @@ final class FirewallReader {
     }
 
     /** Returns the packet attribute that an expression tests; empty if it is not supported. */
-    private static String asked(@Nullable JsonElement left) {
+    private static String testedAttribute(@Nullable JsonElement left) {
         if (left == null || !left.isJsonObject()) {
             return "";
         }

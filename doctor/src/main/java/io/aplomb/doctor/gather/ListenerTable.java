@@ -75,11 +75,11 @@ final class ListenerTable {
 
     /** Parses an address written as 32-bit integers in native byte order. */
     private static IpAddress address(String hex) {
-        byte[] octets = HexFormat.of().parseHex(hex);
-        ByteBuffer words = ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder());
-        ByteBuffer network = ByteBuffer.allocate(octets.length);
-        while (words.hasRemaining()) {
-            network.putInt(words.getInt());
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        ByteBuffer nativeInts = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
+        ByteBuffer network = ByteBuffer.allocate(bytes.length);
+        while (nativeInts.hasRemaining()) {
+            network.putInt(nativeInts.getInt());
         }
         IpAddress address = IpAddress.ofBytes(network.array());
         IpAddress mapped = address.v6() ? address.toV4() : null;
@@ -96,11 +96,11 @@ final class ListenerTable {
                     for (Path descriptor : descriptors) {
                         inode(descriptor).ifPresent(inode -> owners.putIfAbsent(inode, pid));
                     }
-                } catch (IOException | DirectoryIteratorException hidden) {
+                } catch (IOException | DirectoryIteratorException inaccessible) {
                     // The process belongs to another user, or has exited.
                 }
             }
-        } catch (IOException hidden) {
+        } catch (IOException inaccessible) {
             return owners;
         }
         return owners;

@@ -1,13 +1,13 @@
 package io.aplomb.doctor.gather;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Disk;
-import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.Lookup;
-import io.aplomb.doctor.facts.Memory;
-import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.doctor.facts.MemoryInfo;
+import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.linux.KernelClock;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.RunningProcess;
@@ -41,10 +41,10 @@ final class LocalFacts {
     private static final long KIB = 1024;
 
     /** Time daemons. /proc truncates process names to 15 characters. */
-    private static final Set<String> KEEPERS =
+    private static final Set<String> TIME_DAEMONS =
             Set.of("chronyd", "ntpd", "systemd-timesyn", "openntpd", "ptp4l", "phc2sys");
 
-    private static final Set<String> RIVALS =
+    private static final Set<String> COMPETING_UNITS =
             Set.of("haproxy", "keepalived", "corosync", "pacemaker", "heartbeat");
 
     private static final List<String> GLOBAL_SETTINGS =
@@ -75,26 +75,26 @@ final class LocalFacts {
 
     private LocalFacts() {}
 
-    static Clock clock() {
-        List<String> keepers = new ArrayList<>();
+    static ClockStatus clock() {
+        List<String> timeDaemons = new ArrayList<>();
         try {
             for (int pid : ProcessTable.pids()) {
                 ProcessTable.find(pid)
                         .map(RunningProcess::name)
-                        .filter(KEEPERS::contains)
-                        .ifPresent(keepers::add);
+                        .filter(TIME_DAEMONS::contains)
+                        .ifPresent(timeDaemons::add);
             }
-            return new Clock(
-                    KernelClock.isSynchronised(), new TreeSet<>(keepers).stream().toList());
+            return new ClockStatus(
+                    KernelClock.isSynchronised(), new TreeSet<>(timeDaemons).stream().toList());
         } catch (SystemCallException refused) {
             // Some containers deny this call; the host is then responsible for the clock.
-            return new Clock(true, keepers);
-        } catch (IOException hidden) {
-            return new Clock(true, keepers);
+            return new ClockStatus(true, timeDaemons);
+        } catch (IOException inaccessible) {
+            return new ClockStatus(true, timeDaemons);
         }
     }
 
-    static Kernel kernel(List<LocalAddress> addresses) {
+    static KernelSettings kernel(List<LocalAddress> addresses) {
         Set<String> names = new TreeSet<>(GLOBAL_SETTINGS);
         for (LocalAddress address : addresses) {
             for (String setting : INTERFACE_SETTINGS) {
@@ -104,12 +104,12 @@ final class LocalFacts {
         Map<String, String> settings = new HashMap<>();
         for (String name : names) {
             try {
-                settings.put(name, KernelSetting.read(setting(name)));
+                settings.put(name, SysctlReader.read(setting(name)));
             } catch (IOException absent) {
                 // This kernel lacks the setting.
             }
         }
-        return new Kernel(settings);
+        return new KernelSettings(settings);
     }
 
     /** Returns the file of a sysctl. Interface names may contain dots, which must not become path separators. */
@@ -123,19 +123,19 @@ final class LocalFacts {
         return SETTINGS.resolve("net/ipv4/conf").resolve(device).resolve(parts[parts.length - 1]);
     }
 
-    static Memory memory() {
+    static MemoryInfo memory() {
         try {
             Map<String, Long> sizes = new HashMap<>();
             for (String line : Files.readAllLines(Path.of("/proc/meminfo"))) {
-                String[] words = line.split("\\s+");
-                if (words.length > 1 && words[1].matches("\\d{1,15}")) {
-                    sizes.put(words[0], Long.parseLong(words[1]) * KIB);
+                String[] fields = line.split("\\s+");
+                if (fields.length > 1 && fields[1].matches("\\d{1,15}")) {
+                    sizes.put(fields[0], Long.parseLong(fields[1]) * KIB);
                 }
             }
             long size = sizes.getOrDefault("MemTotal:", 0L);
-            return new Memory(size, sizes.getOrDefault("MemAvailable:", size));
-        } catch (IOException hidden) {
-            return new Memory(0, 0);
+            return new MemoryInfo(size, sizes.getOrDefault("MemAvailable:", size));
+        } catch (IOException inaccessible) {
+            return new MemoryInfo(0, 0);
         }
     }
 
@@ -172,24 +172,24 @@ final class LocalFacts {
         return new Lookup(name, addresses, (long) ((System.nanoTime() - startNs) / NS_PER_MS));
     }
 
-    /** Examines the file system of a directory, or of its nearest existing ancestor. @param writes whether to measure the write latency */
-    static Disk disk(Path folder, boolean writes) throws IOException {
-        Path place = folder;
-        while (!Files.isDirectory(place) && place.getParent() != null) {
-            place = place.getParent();
+    /** Examines the file system of a directory, or of its nearest existing ancestor. @param measureWrites whether to measure the write latency */
+    static Disk disk(Path directory, boolean measureWrites) throws IOException {
+        Path existing = directory;
+        while (!Files.isDirectory(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
-        FileStore store = Files.getFileStore(place);
-        boolean tried = writes && place.equals(folder) && Files.isWritable(folder);
+        FileStore store = Files.getFileStore(existing);
+        boolean measured = measureWrites && existing.equals(directory) && Files.isWritable(directory);
         return new Disk(
-                folder.toString(),
+                directory.toString(),
                 store.getTotalSpace(),
                 store.getUsableSpace(),
                 store.isReadOnly(),
-                tried ? writeMs(folder) : -1);
+                measured ? writeMs(directory) : -1);
     }
 
-    private static double writeMs(Path folder) throws IOException {
-        Path file = Files.createTempFile(folder, "doctor", ".tmp");
+    private static double writeMs(Path directory) throws IOException {
+        Path file = Files.createTempFile(directory, "doctor", ".tmp");
         double[] times = new double[WRITES];
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             for (int i = 0; i < WRITES; i++) {
@@ -205,25 +205,25 @@ final class LocalFacts {
         return times[WRITES / 2];
     }
 
-    static Surroundings surroundings() {
+    static HostEnvironment surroundings() {
         Set<String> units = new TreeSet<>();
         try (Stream<Path> wants = Files.list(UNITS)) {
-            for (Path folder : wants.filter(each -> each.toString().endsWith(".wants")).toList()) {
-                for (String name : RIVALS) {
-                    Path unit = folder.resolve(name + ".service");
-                    if (Files.isRegularFile(unit) && !isOurs(unit)) {
+            for (Path directory : wants.filter(each -> each.toString().endsWith(".wants")).toList()) {
+                for (String name : COMPETING_UNITS) {
+                    Path unit = directory.resolve(name + ".service");
+                    if (Files.isRegularFile(unit) && !startsAplomb(unit)) {
                         units.add(name);
                     }
                 }
             }
         } catch (IOException withoutSystemd) {
-            return new Surroundings(List.of(), protectionsOff());
+            return new HostEnvironment(List.of(), protectionsOff());
         }
-        return new Surroundings(List.copyOf(units), protectionsOff());
+        return new HostEnvironment(List.copyOf(units), protectionsOff());
     }
 
     /** Returns whether a unit starts Aplomb, which a distribution's unit can do through a link with the old name. */
-    private static boolean isOurs(Path unit) throws IOException {
+    private static boolean startsAplomb(Path unit) throws IOException {
         for (String line : Files.readAllLines(unit)) {
             if (line.startsWith("ExecStart=")) {
                 String program = line.substring("ExecStart=".length()).split("\\s+")[0];
@@ -247,7 +247,7 @@ final class LocalFacts {
                     && Files.readSymbolicLink(unit).equals(Path.of("/dev/null"))) {
                 off.add("firewalld");
             }
-        } catch (IOException hidden) {
+        } catch (IOException inaccessible) {
             return off;
         }
         return off;

@@ -1,13 +1,13 @@
 package io.aplomb.doctor.gather;
 
 import io.aplomb.base.Diagnostic;
-import io.aplomb.base.ShellWords;
+import io.aplomb.base.ShellTokenizer;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.AgentCatalog;
-import io.aplomb.cluster.pcs.ClusterOrder;
+import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pcs.Pcs;
-import io.aplomb.cluster.pcs.PcsAnswer;
+import io.aplomb.cluster.pcs.PcsResult;
 import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.RuntimeRequest;
 import io.aplomb.doctor.facts.ClusterFile;
@@ -20,7 +20,7 @@ import java.util.Map;
 /** Computes the cluster configuration that a script of pcs commands would produce, without side effects. Agents that are not installed are accepted as named. */
 final class PcsScript {
     private static final String ERROR = "Error: ";
-    private static final String SUM = "Error: Errors have occurred";
+    private static final String ERROR_SUMMARY = "Error: Errors have occurred";
     private static final String FORCE = "--force";
     private static final String DEPRECATION = "Deprecation Warning: ";
 
@@ -28,7 +28,7 @@ final class PcsScript {
     private final OffsetDateTime now;
     private final List<Diagnostic> diagnostics = new ArrayList<>();
     private final List<String> nodes = new ArrayList<>();
-    private Element base = empty();
+    private Element cib = empty();
 
     private PcsScript(String file, OffsetDateTime now) {
         this.file = file;
@@ -41,49 +41,49 @@ final class PcsScript {
         for (int i = 0; i < lines.size(); i++) {
             script.line(i + 1, lines.get(i).strip());
         }
-        return new ClusterFile(file, script.nodes, script.base, script.diagnostics);
+        return new ClusterFile(file, script.nodes, script.cib, script.diagnostics);
     }
 
     private void line(int number, String line) {
-        List<String> words = new ArrayList<>(ShellWords.of(line));
-        boolean order = words.size() > 1 && List.of("pcs", "aplomb").contains(words.removeFirst());
-        if (!order) {
+        List<String> arguments = new ArrayList<>(ShellTokenizer.of(line));
+        boolean isCommand = arguments.size() > 1 && List.of("pcs", "aplomb").contains(arguments.removeFirst());
+        if (!isCommand) {
             return;
         }
-        switch (answer(words)) {
-            case PcsAnswer.Changed changed -> {
-                base = changed.cib();
-                tell(number, changed.warnings());
+        switch (runForcingIfNeeded(arguments)) {
+            case PcsResult.Changed changed -> {
+                cib = changed.cib();
+                addDiagnostics(number, changed.warnings());
             }
-            case PcsAnswer.Printed printed -> tell(number, printed.warnings());
-            case PcsAnswer.Refused refused -> tell(number, refused.errors());
-            case PcsAnswer.Delegated delegated -> {
-                tell(number, delegated.warnings());
-                take(delegated.request());
+            case PcsResult.Printed printed -> addDiagnostics(number, printed.warnings());
+            case PcsResult.Refused refused -> addDiagnostics(number, refused.errors());
+            case PcsResult.Delegated delegated -> {
+                addDiagnostics(number, delegated.warnings());
+                apply(delegated.request());
             }
         }
     }
 
-    private PcsAnswer answer(List<String> words) {
-        PcsAnswer answer = run(words);
-        if (answer instanceof PcsAnswer.Refused refused
+    private PcsResult runForcingIfNeeded(List<String> arguments) {
+        PcsResult answer = run(arguments);
+        if (answer instanceof PcsResult.Refused refused
                 && refused.errors().stream().anyMatch(line -> line.contains(FORCE))) {
-            List<String> forced = new ArrayList<>(words);
+            List<String> forced = new ArrayList<>(arguments);
             forced.add(FORCE);
             return run(forced);
         }
         return answer;
     }
 
-    private PcsAnswer run(List<String> words) {
-        return Pcs.run(new PcsRequest(base, words, true, now, AgentCatalog.none()));
+    private PcsResult run(List<String> arguments) {
+        return Pcs.run(new PcsRequest(cib, arguments, true, now, AgentCatalog.none()));
     }
 
-    private void take(RuntimeRequest request) {
+    private void apply(RuntimeRequest request) {
         switch (request) {
-            case RuntimeRequest.OfCluster(ClusterOrder.Setup setup) ->
+            case RuntimeRequest.OfCluster(ClusterRequest.Setup setup) ->
                     setup.hosts().forEach(host -> join(host.name()));
-            case RuntimeRequest.ChangeAndWait change -> base = change.cib();
+            case RuntimeRequest.ChangeAndWait change -> cib = change.cib();
             default -> {
                 // Other requests affect only the running cluster, not its configuration.
             }
@@ -95,8 +95,8 @@ final class PcsScript {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", Integer.toString(nodes.size()));
         attributes.put("uname", node);
-        base =
-                base.withChanged(
+        cib =
+                cib.withChanged(
                         child -> child.is("configuration"),
                         element("configuration", Map.of()),
                         configuration ->
@@ -106,13 +106,13 @@ final class PcsScript {
                                         all -> all.withChild(element("node", attributes))));
     }
 
-    private void tell(int number, List<String> lines) {
-        SourcePosition place = new SourcePosition(file, number, 0);
+    private void addDiagnostics(int number, List<String> lines) {
+        SourcePosition position = new SourcePosition(file, number, 0);
         for (String line : lines) {
-            if (line.startsWith(ERROR) && !line.startsWith(SUM)) {
-                diagnostics.add(Diagnostic.error(place, line.substring(ERROR.length())));
+            if (line.startsWith(ERROR) && !line.startsWith(ERROR_SUMMARY)) {
+                diagnostics.add(Diagnostic.error(position, line.substring(ERROR.length())));
             } else if (line.startsWith(DEPRECATION)) {
-                diagnostics.add(Diagnostic.warning(place, line.substring(DEPRECATION.length())));
+                diagnostics.add(Diagnostic.warning(position, line.substring(DEPRECATION.length())));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.aplomb.doctor.gather;
 
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.RunningProcess;
 import java.io.IOException;
@@ -21,7 +21,7 @@ final class ProgramTable {
             Set.of("haproxy", "keepalived", "corosync", "pacemakerd", "heartbeat");
 
     /** The launcher passes this property to the JVM, which identifies Aplomb's processes. */
-    private static final String MARK = "-Daplomb.program=";
+    private static final String LAUNCHER_PROPERTY = "-Daplomb.program=";
 
     private static final Pattern SERVICE =
             Pattern.compile("(?m)/system\\.slice/(?:[^/\\n]+/)*([\\w@:.-]+\\.service)$");
@@ -31,8 +31,8 @@ final class ProgramTable {
 
     private ProgramTable() {}
 
-    static List<Program> read() throws IOException {
-        List<Program> programs = new ArrayList<>();
+    static List<ProcessInfo> read() throws IOException {
+        List<ProcessInfo> programs = new ArrayList<>();
         for (int pid : ProcessTable.pids()) {
             ProcessTable.find(pid).flatMap(ProgramTable::local).ifPresent(programs::add);
         }
@@ -40,12 +40,12 @@ final class ProgramTable {
     }
 
     /** Returns the process if it is relevant and runs on this machine. <p>Locality is checked last, so that a process that exits during the examination, and whose files can no longer be resolved, is omitted. */
-    static Optional<Program> local(RunningProcess process) {
-        return program(process).filter(each -> isHere(each.pid()));
+    static Optional<ProcessInfo> local(RunningProcess process) {
+        return program(process).filter(each -> isLocal(each.pid()));
     }
 
     /** Returns whether a process shares this network namespace; others belong to a container or lab. Compares the inode of {@code net/dev}, which every user can read, whereas only root can read other users' {@code ns/net}. */
-    private static boolean isHere(int pid) {
+    private static boolean isLocal(int pid) {
         try {
             return network(Integer.toString(pid)).equals(network("self"));
         } catch (IOException ended) {
@@ -57,12 +57,12 @@ final class ProgramTable {
         return Files.getAttribute(PROC.resolve(process).resolve("net/dev"), "unix:ino");
     }
 
-    private static Optional<Program> program(RunningProcess process) {
-        List<String> words = process.commandLine();
-        int jar = words.indexOf("-jar");
-        boolean own = words.stream().anyMatch(word -> word.startsWith(MARK));
-        if (own && jar > 0 && jar + 2 < words.size()) {
-            List<String> rest = words.subList(jar + 2, words.size());
+    private static Optional<ProcessInfo> program(RunningProcess process) {
+        List<String> arguments = process.commandLine();
+        int jar = arguments.indexOf("-jar");
+        boolean own = arguments.stream().anyMatch(argument -> argument.startsWith(LAUNCHER_PROPERTY));
+        if (own && jar > 0 && jar + 2 < arguments.size()) {
+            List<String> rest = arguments.subList(jar + 2, arguments.size());
             Part part =
                     switch (rest.getFirst()) {
                         case "proxy" -> Part.PROXY;
@@ -77,10 +77,10 @@ final class ProgramTable {
                 : Optional.empty();
     }
 
-    private static Program program(RunningProcess process, Part part, List<String> files) {
+    private static ProcessInfo program(RunningProcess process, Part part, List<String> files) {
         int pid = process.pid();
         String limits = text(pid, "limits");
-        return new Program(
+        return new ProcessInfo(
                 pid,
                 process.name(),
                 part,
@@ -92,19 +92,19 @@ final class ProgramTable {
     }
 
     /** Returns the files given with {@code -f}, resolved against the process's working directory. */
-    private static List<String> files(int pid, Part part, List<String> words) {
+    private static List<String> files(int pid, Part part, List<String> arguments) {
         Path directory = directory(pid);
         List<String> files = new ArrayList<>();
-        for (int i = 1; i < words.size(); i++) {
-            String word = words.get(i);
-            if ((word.equals("-f") || word.equals("--use-file")) && i + 1 < words.size()) {
-                files.add(directory.resolve(words.get(++i)).toString());
-            } else if (part == Part.VRRP && word.startsWith("--use-file=")) {
-                files.add(directory.resolve(word.substring(word.indexOf('=') + 1)).toString());
-            } else if (part == Part.VRRP && word.startsWith("-f")) {
-                files.add(directory.resolve(word.substring(2)).toString());
-            } else if (part == Part.PROXY && word.equals("--")) {
-                words.subList(i + 1, words.size())
+        for (int i = 1; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if ((argument.equals("-f") || argument.equals("--use-file")) && i + 1 < arguments.size()) {
+                files.add(directory.resolve(arguments.get(++i)).toString());
+            } else if (part == Part.VRRP && argument.startsWith("--use-file=")) {
+                files.add(directory.resolve(argument.substring(argument.indexOf('=') + 1)).toString());
+            } else if (part == Part.VRRP && argument.startsWith("-f")) {
+                files.add(directory.resolve(argument.substring(2)).toString());
+            } else if (part == Part.PROXY && argument.equals("--")) {
+                arguments.subList(i + 1, arguments.size())
                         .forEach(file -> files.add(directory.resolve(file).toString()));
                 break;
             }
@@ -117,7 +117,7 @@ final class ProgramTable {
     private static Path directory(int pid) {
         try {
             return Files.readSymbolicLink(PROC.resolve(pid + "/cwd"));
-        } catch (IOException hidden) {
+        } catch (IOException inaccessible) {
             return Path.of("/");
         }
     }
@@ -125,7 +125,7 @@ final class ProgramTable {
     private static String text(int pid, String file) {
         try {
             return Files.readString(PROC.resolve(Integer.toString(pid)).resolve(file));
-        } catch (IOException hidden) {
+        } catch (IOException inaccessible) {
             return "";
         }
     }

@@ -20,20 +20,20 @@ public final class RunningCluster {
     private RunningCluster() {}
 
     /** Returns the CIB; empty if no daemon runs or responds. @param environment locates the daemon */
-    public static Optional<Element> base(Map<String, String> environment) {
+    public static Optional<Element> cib(Map<String, String> environment) {
         if (!Files.exists(StateDirectory.of(environment).socket())) {
             return Optional.empty();
         }
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
-        PrintStream nowhere =
+        PrintStream discard =
                 new PrintStream(PrintStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         int code =
                 new ClusterRun(
                                 environment,
                                 InputStream.nullInputStream(),
                                 out,
-                                nowhere,
+                                discard,
                                 AgentCatalog.none())
                         .run("pcs", List.of("cluster", "cib"));
         return code == 0

@@ -24,12 +24,12 @@ final class MarkedBlock {
     }
 
     /** Returns the text with the block at the start, or without a block if there are no lines. */
-    static String first(String text, List<String> lines) {
+    static String prepend(String text, List<String> lines) {
         return lines.isEmpty() ? without(text) : block(lines) + without(text);
     }
 
     /** Returns the text with the block at the end, or without a block if there are no lines. */
-    static String last(String text, List<String> lines) {
+    static String append(String text, List<String> lines) {
         String rest = without(text);
         if (lines.isEmpty()) {
             return rest;

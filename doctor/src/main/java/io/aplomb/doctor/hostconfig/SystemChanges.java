@@ -1,6 +1,6 @@
 package io.aplomb.doctor.hostconfig;
 
-import io.aplomb.doctor.hostconfig.UndoFolder.Entry;
+import io.aplomb.doctor.hostconfig.UndoLog.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies changes to the operating system and undoes them. An interrupted run, even after a power failure, can be completed by repeating it, or undone. */
 final class SystemChanges {
-    private final Items items;
-    private final UndoFolder undo;
+    private final HostItems items;
+    private final UndoLog undo;
 
-    SystemChanges(Items items, UndoFolder undo) {
+    SystemChanges(HostItems items, UndoLog undo) {
         this.items = items;
         this.undo = undo;
     }
 
     /** The result of an undo. @param changes the changes made @param kept items left alone because they have been modified since @param refused the errors of items that could not be restored; the undo can be retried */
-    record Undone(List<Change> changes, List<Item> kept, List<String> refused) {}
+    record UndoResult(List<HostChange> changes, List<HostItem> kept, List<String> refused) {}
 
     /** Returns the necessary changes; empty if everything is as desired. */
-    List<Change> plan(Map<Item, @Nullable String> wanted) throws IOException {
-        List<Change> changes = new ArrayList<>();
-        for (Map.Entry<Item, @Nullable String> each : wanted.entrySet()) {
-            Change change = new Change(each.getKey(), items.read(each.getKey()), each.getValue());
-            if (!change.isNone()) {
+    List<HostChange> plan(Map<HostItem, @Nullable String> desired) throws IOException {
+        List<HostChange> changes = new ArrayList<>();
+        for (Map.Entry<HostItem, @Nullable String> each : desired.entrySet()) {
+            HostChange change = new HostChange(each.getKey(), items.read(each.getKey()), each.getValue());
+            if (!change.isNoOp()) {
                 changes.add(change);
             }
         }
@@ -35,10 +35,10 @@ final class SystemChanges {
     }
 
     /** Applies the changes. If one fails, all are rolled back. @param at the timestamp to record @throws IOException with a message for the operator */
-    void apply(List<Change> changes, String at) throws IOException {
+    void apply(List<HostChange> changes, String at) throws IOException {
         Entry entry = undo.begin(changes, at);
         try {
-            for (Change change : changes) {
+            for (HostChange change : changes) {
                 items.write(change.item(), change.after());
             }
         } catch (IOException refused) {
@@ -49,8 +49,8 @@ final class SystemChanges {
         undo.write(entry.finished());
     }
 
-    private void restore(List<Change> changes, IOException refused) {
-        for (Change change : changes.reversed()) {
+    private void restore(List<HostChange> changes, IOException refused) {
+        for (HostChange change : changes.reversed()) {
             try {
                 if (!Objects.equals(items.read(change.item()), change.before())) {
                     items.write(change.item(), change.before());
@@ -62,14 +62,14 @@ final class SystemChanges {
     }
 
     /** Undoes the last run; empty if there is none. */
-    Optional<Undone> undo() throws IOException {
+    Optional<UndoResult> undo() throws IOException {
         Optional<Entry> last = undo.last();
         if (last.isEmpty()) {
             return Optional.empty();
         }
-        Undone undone = new Undone(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        List<Change> left = new ArrayList<>();
-        for (Change change : last.get().changes().reversed()) {
+        UndoResult undone = new UndoResult(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        List<HostChange> left = new ArrayList<>();
+        for (HostChange change : last.get().changes().reversed()) {
             try {
                 undo(change, undone);
             } catch (IOException refusal) {
@@ -85,11 +85,11 @@ final class SystemChanges {
         return Optional.of(undone);
     }
 
-    private void undo(Change change, Undone undone) throws IOException {
+    private void undo(HostChange change, UndoResult undone) throws IOException {
         @Nullable String now = items.read(change.item());
         if (Objects.equals(now, change.after())) {
             items.write(change.item(), change.before());
-            undone.changes().add(new Change(change.item(), now, change.before()));
+            undone.changes().add(new HostChange(change.item(), now, change.before()));
         } else if (!Objects.equals(now, change.before())) {
             undone.kept().add(change.item());
         }

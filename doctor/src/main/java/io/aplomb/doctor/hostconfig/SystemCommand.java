@@ -1,7 +1,7 @@
 package io.aplomb.doctor.hostconfig;
 
-import io.aplomb.doctor.Machines;
-import io.aplomb.host.text.Options;
+import io.aplomb.doctor.RemoteMachines;
+import io.aplomb.host.text.CliOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,9 +28,9 @@ public final class SystemCommand {
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    private final HouseSystem system;
+    private final HostConfigurator system;
     private final String self;
-    private final Machines others;
+    private final RemoteMachines others;
     private final boolean french;
     private final InputStream in;
     private final PrintStream out;
@@ -38,9 +38,9 @@ public final class SystemCommand {
 
     /** @param self this machine's name in the cluster @param french whether to print French messages @param in the source of confirmations */
     public SystemCommand(
-            HouseSystem system,
+            HostConfigurator system,
             String self,
-            Machines others,
+            RemoteMachines others,
             boolean french,
             InputStream in,
             PrintStream out,
@@ -59,7 +59,7 @@ public final class SystemCommand {
         APPLY,
         UNDO;
 
-        String word() {
+        String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -90,7 +90,7 @@ public final class SystemCommand {
                         .description(
                                 "A machine of the cluster, instead of this one; may be repeated.")
                         .build());
-        command.addOption(Options.flag(ALL, "All machines of the cluster."));
+        command.addOption(CliOptions.flag(ALL, "All machines of the cluster."));
         return command;
     }
 
@@ -102,8 +102,8 @@ public final class SystemCommand {
             machines.add(self);
             try {
                 machines.addAll(others.names());
-            } catch (IOException silent) {
-                return failed("the other machines", silent);
+            } catch (IOException unreachable) {
+                return failed("the other machines", unreachable);
             }
         }
         if (machines.isEmpty()) {
@@ -116,22 +116,22 @@ public final class SystemCommand {
         return code;
     }
 
-    /** Shows what {@code aplomb system apply} would change on this machine, and applies it if the operator confirms. Prints to standard error, since standard output may be parsed by a program. @param agreed whether the operator has already confirmed @return false if the changes could not be applied */
-    public boolean offer(boolean agreed) {
+    /** Shows what {@code aplomb system apply} would change on this machine, and applies it if the operator confirms. Prints to standard error, since standard output may be parsed by a program. @param confirmed whether the operator has already confirmed @return false if the changes could not be applied */
+    public boolean offer(boolean confirmed) {
         try {
-            system.offer(diff -> agrees(diff, agreed));
+            system.offer(diff -> confirm(diff, confirmed));
             return true;
         } catch (IOException refused) {
             return failed(self, refused) == OK;
         }
     }
 
-    private boolean agrees(String diff, boolean agreed) {
+    private boolean confirm(String diff, boolean confirmed) {
         err.print(diff);
-        if (agreed) {
+        if (confirmed) {
             return true;
         }
-        err.print(Saying.QUESTION.in(french));
+        err.print(SystemMessage.QUESTION.in(french));
         err.flush();
         try {
             String answer =
@@ -140,20 +140,20 @@ public final class SystemCommand {
             if (answer != null && YES.matcher(answer.strip()).matches()) {
                 return true;
             }
-        } catch (IOException nobody) {
+        } catch (IOException unreadable) {
             // Treat an error as a no.
         }
-        err.println(Saying.LEFT.in(french));
+        err.println(SystemMessage.LEFT.in(french));
         return false;
     }
 
     private int run(Verb verb, String machine, boolean named) {
-        List<String> question = HouseSystem.question(verb.word(), french);
+        List<String> request = HostConfigurator.request(verb.label(), french);
         try {
             String answer =
                     machine.equals(self)
-                            ? system.answer(question.subList(1, question.size()))
-                            : others.ask(machine, question);
+                            ? system.handle(request.subList(1, request.size()))
+                            : others.ask(machine, request);
             if (named) {
                 out.println("# " + machine);
             }
@@ -165,8 +165,8 @@ public final class SystemCommand {
         }
     }
 
-    private int failed(String machine, IOException why) {
-        err.println("aplomb system: %s: %s".formatted(machine, why.getMessage()));
+    private int failed(String machine, IOException cause) {
+        err.println("aplomb system: %s: %s".formatted(machine, cause.getMessage()));
         return FAILED;
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.doctor.check.PacketPath;
 import io.aplomb.doctor.facts.Firewall;
-import io.aplomb.doctor.facts.Opening;
+import io.aplomb.doctor.facts.RequiredPort;
 import org.junit.jupiter.api.Test;
 
 /** Tests rulesets as nft 1.0.6 prints them, and which packets they block. */
@@ -32,7 +32,7 @@ final class FirewallReaderTest {
     }
 
     private static boolean isClosed(Firewall firewall, String protocol, int port) {
-        return !PacketPath.barriers(firewall, new Opening(protocol, port, "somebody")).isEmpty();
+        return !PacketPath.blockingChains(firewall, new RequiredPort(protocol, port, "somebody")).isEmpty();
     }
 
     @Test
@@ -51,7 +51,7 @@ final class FirewallReaderTest {
     }
 
     @Test
-    void ruleForProtocol_opensItAlone() {
+    void ruleForProtocol_opensOnlyThatProtocol() {
         Firewall firewall =
                 firewall(
                         """
@@ -82,7 +82,7 @@ final class FirewallReaderTest {
     }
 
     @Test
-    void ruleForSomeSenders_isNotCalledClosed() {
+    void ruleForSomeSenders_isNotReportedAsClosed() {
         Firewall firewall =
                 firewall(
                         """
@@ -122,7 +122,7 @@ final class FirewallReaderTest {
     }
 
     @Test
-    void somethingElse_isNoFirewall() {
+    void otherText_givesNoChains() {
         assertThat(FirewallReader.read("Operation not permitted")).isEmpty();
         assertThat(FirewallReader.read("[]")).isEmpty();
     }

@@ -20,7 +20,7 @@ final class ProgramTableTest {
 
     /** The process may have belonged to another machine, so its configuration must be ignored. */
     @Test
-    void processEndsWhileItIsLookedAt_itIsNotOfThisMachine() throws Exception {
+    void process_exitingDuringExamination_isIgnored() throws Exception {
         Process process = new ProcessBuilder("cat").start();
         RunningProcess seen = new RunningProcess((int) process.pid(), "java", PROXY);
         assertThat(ProgramTable.local(seen).orElseThrow().files()).containsExactly("/lab/a.cfg");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.base.Bytes;
 import io.aplomb.doctor.check.Examination;
-import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -47,28 +47,28 @@ final class SeedFindingsTest {
                 @Override
                 public Content read(String path) {
                     String page = "HTTP/1.0 503 Service Unavailable\r\n\r\nsorry\r\n";
-                    return new Content.Octets(Bytes.of(page.getBytes(StandardCharsets.US_ASCII)));
+                    return new Content.Data(Bytes.of(page.getBytes(StandardCharsets.US_ASCII)));
                 }
             };
 
     @Test
     void seeds_giveExactlyTheFindingsExpected() throws Exception {
-        Path folder = folder();
+        Path directory = directory();
         List<String> lines = new ArrayList<>();
         for (List<String> platform : PLATFORMS) {
             lines.add("== " + String.join(" ", platform));
             ConfigurationReader reader =
-                    ConfigurationReader.of("lb1", FILES, new FolderFiles(folder));
-            List<Path> files = platform.stream().map(folder::resolve).toList();
-            for (Found found : Examination.of(reader.read(files, NOW), NOW, false)) {
-                lines.add(line(found).replace(folder + "/", ""));
+                    ConfigurationReader.of("lb1", FILES, new DirectoryFiles(directory));
+            List<Path> files = platform.stream().map(directory::resolve).toList();
+            for (DetectedProblem found : Examination.of(reader.read(files, NOW), NOW, false)) {
+                lines.add(line(found).replace(directory + "/", ""));
             }
         }
         assertThat(String.join("\n", lines) + "\n")
-                .isEqualTo(Files.readString(folder.resolve("expected.txt")));
+                .isEqualTo(Files.readString(directory.resolve("expected.txt")));
     }
 
-    private static String line(Found found) {
+    private static String line(DetectedProblem found) {
         String about =
                 found.values()
                         .getOrDefault(
@@ -87,18 +87,18 @@ final class SeedFindingsTest {
                 .strip();
     }
 
-    private static Path folder() throws URISyntaxException {
+    private static Path directory() throws URISyntaxException {
         var expected = SeedFindingsTest.class.getResource("seeds/expected.txt");
         return Objects.requireNonNull(
                 Path.of(Objects.requireNonNull(expected, "expected.txt").toURI()).getParent());
     }
 
     /** Provides only the files of one directory. */
-    private record FolderFiles(Path folder) implements KeepalivedFiles {
+    private record DirectoryFiles(Path directory) implements KeepalivedFiles {
         @Override
         public Content read(String path) {
             try {
-                return new Content.Octets(Bytes.of(Files.readAllBytes(folder.resolve(path))));
+                return new Content.Data(Bytes.of(Files.readAllBytes(directory.resolve(path))));
             } catch (IOException absent) {
                 return new Content.Unreadable("No such file or directory");
             }

@@ -3,8 +3,8 @@ package io.aplomb.doctor.gather;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.doctor.facts.Program;
-import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.ProcessInfo;
+import io.aplomb.doctor.facts.ProcessInfo.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that unreadable facts cause errors instead of being treated as absent. */
 final class UnreadableFactsTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void proxyRunsWithABrokenFile_itsPlaceIsNamed() throws Exception {
-        Path file = Files.writeString(folder.resolve("a.cfg"), "listen web\n    bind nowhere:x\n");
-        Program proxy = new Program(1, "java", Part.PROXY, List.of(file.toString()), 9, 9, 0, "");
+    void proxyWithInvalidConfiguration_errorNamesThePosition() throws Exception {
+        Path file = Files.writeString(directory.resolve("a.cfg"), "listen web\n    bind nowhere:x\n");
+        ProcessInfo proxy = new ProcessInfo(1, "java", Part.PROXY, List.of(file.toString()), 9, 9, 0, "");
 
         assertThatThrownBy(() -> requireAll(proxy))
                 .isInstanceOf(IOException.class)
@@ -30,24 +30,24 @@ final class UnreadableFactsTest {
         assertThatThrownBy(() -> requireAll(proxy)).hasMessageContaining(file.toString());
     }
 
-    private static void requireAll(Program program) throws IOException {
+    private static void requireAll(ProcessInfo program) throws IOException {
         ConfigurationReader.requireAll(
-                ConfigurationReader.ofMachine("lb1", true).inForce(List.of(program)));
+                ConfigurationReader.ofMachine("lb1", true).readActive(List.of(program)));
     }
 
     @Test
-    void membersOfTheClusterAreDamaged_theirFileIsNamed() throws Exception {
-        Path file = Files.writeString(folder.resolve("membership"), "?");
+    void corruptMembership_errorNamesTheFile() throws Exception {
+        Path file = Files.writeString(directory.resolve("membership"), "?");
 
         assertThatThrownBy(
                         () ->
-                                new FactGatherer("lb1", "1.0", folder)
+                                new FactGatherer("lb1", "1.0", directory)
                                         .gatherForChanges(Optional.empty()))
                 .hasMessageContaining(file.toString());
     }
 
     @Test
-    void programRefuses_itIsSaid_andNotTakenForOneThatIsNotInstalled() throws Exception {
+    void failingProgram_isAnErrorNotAMissingProgram() throws Exception {
         assertThatThrownBy(() -> CommandOutput.of("ls", "/nowhere"))
                 .hasMessageContaining("/nowhere");
         assertThat(CommandOutput.of("no-such-program")).isEmpty();

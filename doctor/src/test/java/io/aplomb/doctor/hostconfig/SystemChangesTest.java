@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.doctor.check.NetworkChecks;
-import io.aplomb.doctor.facts.Card;
-import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.NodeSummary;
+import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
-import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.MachineFacts;
-import io.aplomb.doctor.facts.Memory;
-import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.doctor.facts.MemoryInfo;
+import io.aplomb.doctor.facts.HostEnvironment;
 import io.aplomb.doctor.gather.ConfigurationReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests changes to a machine that must balance a virtual IP behind a closed firewall. */
 final class SystemChangesTest {
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
-    private static final Item HOSTS = Item.file(WantedSystem.HOSTS);
-    private static final Item NONLOCAL = Item.setting(NetworkChecks.NONLOCAL_V4);
+    private static final HostItem HOSTS = HostItem.file(DesiredHostState.HOSTS);
+    private static final HostItem NONLOCAL = HostItem.setting(NetworkChecks.NONLOCAL_V4);
     private static final String PROXY =
             """
             defaults
@@ -43,7 +43,7 @@ final class SystemChangesTest {
                 bind 10.0.0.100:80
                 server a 10.0.0.1:80 check
             """;
-    private static final String WISHES =
+    private static final String OVERRIDES =
             """
             hostname lb1
             host 10.0.0.9 backup
@@ -51,31 +51,31 @@ final class SystemChangesTest {
             user checks
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final Machine machine = new Machine();
 
     /** In-memory items, one of which can be made to fail. */
-    private static final class Machine implements Items {
-        private final Map<Item, String> texts = new HashMap<>();
-        private @Nullable Item refusing;
+    private static final class Machine implements HostItems {
+        private final Map<HostItem, String> texts = new HashMap<>();
+        private @Nullable HostItem refusing;
 
         Machine() {
             // The last line has no terminator, as is common after manual edits.
             texts.put(HOSTS, "127.0.0.1 localhost\n127.0.1.1 lb1");
-            texts.put(Item.file(WantedSystem.RULES.getFirst()), "flush ruleset\n");
+            texts.put(HostItem.file(DesiredHostState.RULES.getFirst()), "flush ruleset\n");
             texts.put(NONLOCAL, "0\n");
-            texts.put(Item.setting(WantedSystem.HOST_NAME), "debian\n");
-            texts.put(Item.file(WantedSystem.HOST_NAME_FILE), "lb1.example.org\n");
+            texts.put(HostItem.setting(DesiredHostState.HOST_NAME), "debian\n");
+            texts.put(HostItem.file(DesiredHostState.HOST_NAME_FILE), "lb1.example.org\n");
         }
 
         @Override
-        public @Nullable String read(Item item) {
+        public @Nullable String read(HostItem item) {
             return texts.get(item);
         }
 
         @Override
-        public void write(Item item, @Nullable String text) throws IOException {
+        public void write(HostItem item, @Nullable String text) throws IOException {
             if (item.equals(refusing)) {
                 throw new IOException("refused: " + item.label());
             }
@@ -88,20 +88,20 @@ final class SystemChangesTest {
     }
 
     private SystemChanges changes() {
-        return new SystemChanges(machine, new UndoFolder(folder.resolve("undo")));
+        return new SystemChanges(machine, new UndoLog(directory.resolve("undo")));
     }
 
-    private List<Change> plan() throws Exception {
-        Path file = Files.writeString(folder.resolve("haproxy.cfg"), PROXY);
+    private List<HostChange> plan() throws Exception {
+        Path file = Files.writeString(directory.resolve("haproxy.cfg"), PROXY);
         Configurations read = ConfigurationReader.ofMachine("lb1", false).read(List.of(file), NOW);
         Chain closed = new Chain("inet filter", "input", true, Verdict.DROP, List.of());
         MachineFacts facts =
                 new MachineFacts(
-                        new Card("lb1", "1.0", 0, 0, "UTC", List.of()),
-                        new Clock(true, List.of()),
-                        new Kernel(Map.of()),
-                        new Memory(1, 1),
-                        new Surroundings(List.of(), List.of()),
+                        new NodeSummary("lb1", "1.0", 0, 0, "UTC", List.of()),
+                        new ClockStatus(true, List.of()),
+                        new KernelSettings(Map.of()),
+                        new MemoryInfo(1, 1),
+                        new HostEnvironment(List.of(), List.of()),
                         List.of(),
                         List.of(),
                         List.of(),
@@ -111,23 +111,23 @@ final class SystemChangesTest {
                         List.of(),
                         new Firewall("nftables", List.of(closed)),
                         read);
-        Wishes wishes = Wishes.read("system.conf", WISHES, new Diagnostics());
-        return changes().plan(WantedSystem.of(facts, wishes, machine::read).texts());
+        HostOverrides overrides = HostOverrides.read("system.conf", OVERRIDES, new Diagnostics());
+        return changes().plan(DesiredHostState.of(facts, overrides, machine::read).texts());
     }
 
     @Test
-    void applied_nothingIsLeftToChange_andUndoneAllIsAsItWas() throws Exception {
-        Map<Item, String> before = Map.copyOf(machine.texts);
+    void apply_isIdempotent_andUndoRestoresEverything() throws Exception {
+        Map<HostItem, String> before = Map.copyOf(machine.texts);
 
         changes().apply(plan(), "now");
 
         assertThat(machine.texts)
                 .containsEntry(NONLOCAL, "1\n")
-                .containsEntry(Item.setting(WantedSystem.HOST_NAME), "lb1\n")
-                .containsEntry(Item.file(WantedSystem.HOST_NAME_FILE), "lb1.example.org\n")
-                .containsEntry(Item.account("checks"), "checks\n")
+                .containsEntry(HostItem.setting(DesiredHostState.HOST_NAME), "lb1\n")
+                .containsEntry(HostItem.file(DesiredHostState.HOST_NAME_FILE), "lb1.example.org\n")
+                .containsEntry(HostItem.account("checks"), "checks\n")
                 .containsEntry(
-                        Item.openings(), "inet filter input tcp 80\ninet filter input udp 514\n");
+                        HostItem.openings(), "inet filter input tcp 80\ninet filter input udp 514\n");
         assertThat(machine.texts.get(HOSTS)).contains("10.0.0.9 backup\n");
         assertThat(plan()).isEmpty();
 
@@ -137,11 +137,11 @@ final class SystemChangesTest {
     }
 
     @Test
-    void somethingIsRefused_allIsAsItWas() throws Exception {
-        Map<Item, String> before = Map.copyOf(machine.texts);
-        machine.refusing = Item.account("checks");
+    void failedChange_rollsEverythingBack() throws Exception {
+        Map<HostItem, String> before = Map.copyOf(machine.texts);
+        machine.refusing = HostItem.account("checks");
 
-        List<Change> plan = plan();
+        List<HostChange> plan = plan();
 
         assertThatThrownBy(() -> changes().apply(plan, "now")).hasMessage("refused: user checks");
         assertThat(machine.texts).isEqualTo(before);
@@ -149,7 +149,7 @@ final class SystemChangesTest {
     }
 
     @Test
-    void somebodyHasChangedAFileSince_undoLeavesIt() throws Exception {
+    void fileModifiedSinceApply_isKeptByUndo() throws Exception {
         changes().apply(plan(), "now");
         machine.texts.put(HOSTS, "10.0.0.1 mine\n");
 
@@ -161,8 +161,8 @@ final class SystemChangesTest {
     }
 
     @Test
-    void lastLineOfTheBlockIsMissing_nothingBehindItIsLost() {
-        String whole = MarkedBlock.first("127.0.0.1 localhost\n", List.of("10.0.0.9 backup"));
+    void missingEndMarker_keepsTheFollowingLines() {
+        String whole = MarkedBlock.prepend("127.0.0.1 localhost\n", List.of("10.0.0.9 backup"));
         String damaged = whole.replaceFirst("# end .*\n", "");
 
         assertThat(MarkedBlock.without(whole)).isEqualTo("127.0.0.1 localhost\n");

@@ -13,13 +13,13 @@ public final class Bytes {
 
     private final byte[] octets;
 
-    private Bytes(byte[] octets) {
-        this.octets = octets;
+    private Bytes(byte[] bytes) {
+        this.octets = bytes;
     }
 
     /** Returns a sequence that holds a copy of the array. */
-    public static Bytes of(byte[] octets) {
-        return octets.length == 0 ? EMPTY : new Bytes(octets.clone());
+    public static Bytes of(byte[] bytes) {
+        return bytes.length == 0 ? EMPTY : new Bytes(bytes.clone());
     }
 
     /** Returns the UTF-8 encoding of the text. */

@@ -8,23 +8,23 @@ public final class Check {
     private Check() {}
 
     /** Checks a precondition on an argument. @throws IllegalArgumentException if the condition is false */
-    public static void argument(boolean holds, String message) {
-        if (!holds) {
+    public static void argument(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalArgumentException(message);
         }
     }
 
     /** Checks that the component's state permits the operation. @throws IllegalStateException if the condition is false */
-    public static void state(boolean holds, String message) {
-        if (!holds) {
+    public static void state(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalStateException(message);
         }
     }
 
     /** Returns the value after checking that it is not null. @throws IllegalStateException if it is null */
-    public static <T> T present(@Nullable T value, String what) {
+    public static <T> T present(@Nullable T value, String description) {
         if (value == null) {
-            throw new IllegalStateException(what + " is absent");
+            throw new IllegalStateException(description + " is absent");
         }
         return value;
     }
@@ -38,7 +38,7 @@ public final class Check {
     }
 
     /** Returns an exception for the caller to throw from an unreachable branch. */
-    public static IllegalStateException unreachable(String why) {
-        return new IllegalStateException("unreachable: " + why);
+    public static IllegalStateException unreachable(String reason) {
+        return new IllegalStateException("unreachable: " + reason);
     }
 }

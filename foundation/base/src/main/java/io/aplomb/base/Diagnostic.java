@@ -39,12 +39,12 @@ public record Diagnostic(
     }
 
     /** Returns a copy with a suggestion, which is printed verbatim below the excerpt. */
-    public Diagnostic suggesting(String advice) {
+    public Diagnostic withSuggestion(String advice) {
         return new Diagnostic(severity, position, message, width, sourceLine, advice);
     }
 
     /** Returns a copy with the source line and the number of characters to underline. */
-    public Diagnostic excerpting(String line, int widthChars) {
+    public Diagnostic withExcerpt(String line, int widthChars) {
         return new Diagnostic(severity, position, message, widthChars, line, suggestion);
     }
 

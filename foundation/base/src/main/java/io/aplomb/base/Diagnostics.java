@@ -15,11 +15,11 @@ public final class Diagnostics {
 
     public static final int MAX_DIAGNOSTICS = 1000;
 
-    private record Said(Severity severity, SourcePosition position, String message) {}
+    private record DuplicateKey(Severity severity, SourcePosition position, String message) {}
 
-    private final List<Diagnostic> found = new ArrayList<>();
+    private final List<Diagnostic> retained = new ArrayList<>();
     private final Map<String, List<String>> linesByFile = new HashMap<>();
-    private final Set<Said> alreadySaid = new HashSet<>();
+    private final Set<DuplicateKey> seen = new HashSet<>();
     private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
 
     /** Registers the lines of a file, without line terminators, for use in excerpts. */
@@ -28,40 +28,40 @@ public final class Diagnostics {
     }
 
     public void error(SourcePosition position, int width, String message) {
-        add(located(Diagnostic.error(position, message), width));
+        add(attachExcerpt(Diagnostic.error(position, message), width));
     }
 
     public void error(SourcePosition position, int width, String message, String suggestion) {
-        add(located(Diagnostic.error(position, message).suggesting(suggestion), width));
+        add(attachExcerpt(Diagnostic.error(position, message).withSuggestion(suggestion), width));
     }
 
     public void warning(SourcePosition position, int width, String message) {
-        add(located(Diagnostic.warning(position, message), width));
+        add(attachExcerpt(Diagnostic.warning(position, message), width));
     }
 
     public void warning(SourcePosition position, int width, String message, String suggestion) {
-        add(located(Diagnostic.warning(position, message).suggesting(suggestion), width));
+        add(attachExcerpt(Diagnostic.warning(position, message).withSuggestion(suggestion), width));
     }
 
     public void advice(SourcePosition position, int width, String message, String suggestion) {
-        add(located(new Diagnostic(Severity.ADVICE, position, message, suggestion), width));
+        add(attachExcerpt(new Diagnostic(Severity.ADVICE, position, message, suggestion), width));
     }
 
     public void notice(SourcePosition position, int width, String message) {
-        add(located(Diagnostic.notice(position, message), width));
+        add(attachExcerpt(Diagnostic.notice(position, message), width));
     }
 
     /** Adds a diagnostic, attaching an excerpt if it has none and its file is registered. Drops duplicates, because several parsers may inspect the same tokens. */
     public void add(Diagnostic diagnostic) {
-        Said said = new Said(diagnostic.severity(), diagnostic.position(), diagnostic.message());
-        if (alreadySaid.size() < MAX_DIAGNOSTICS && !alreadySaid.add(said)) {
+        DuplicateKey key = new DuplicateKey(diagnostic.severity(), diagnostic.position(), diagnostic.message());
+        if (seen.size() < MAX_DIAGNOSTICS && !seen.add(key)) {
             return;
         }
         counts.merge(diagnostic.severity(), 1, Integer::sum);
-        if (found.size() < MAX_DIAGNOSTICS) {
-            found.add(
+        if (retained.size() < MAX_DIAGNOSTICS) {
+            retained.add(
                     diagnostic.sourceLine() == null
-                            ? located(diagnostic, diagnostic.width())
+                            ? attachExcerpt(diagnostic, diagnostic.width())
                             : diagnostic);
         }
     }
@@ -72,7 +72,7 @@ public final class Diagnostics {
 
     /** Returns the diagnostics in the order reported, at most {@link #MAX_DIAGNOSTICS}. */
     public List<Diagnostic> all() {
-        return List.copyOf(found);
+        return List.copyOf(retained);
     }
 
     /** Returns the number of diagnostics of the severity, including those not retained. */
@@ -90,17 +90,17 @@ public final class Diagnostics {
 
     /** Formats all diagnostics, each followed by a newline. */
     public String render() {
-        String text = found.stream().map(d -> d.render() + "\n").collect(Collectors.joining());
+        String text = retained.stream().map(d -> d.render() + "\n").collect(Collectors.joining());
         int total = counts.values().stream().mapToInt(Integer::intValue).sum();
-        return total > found.size() ? text + "... and " + (total - found.size()) + " more\n" : text;
+        return total > retained.size() ? text + "... and " + (total - retained.size()) + " more\n" : text;
     }
 
-    private Diagnostic located(Diagnostic diagnostic, int width) {
+    private Diagnostic attachExcerpt(Diagnostic diagnostic, int width) {
         SourcePosition position = diagnostic.position();
         List<String> lines = linesByFile.getOrDefault(position.file(), List.of());
         if (position.line() < 1 || position.line() > lines.size()) {
             return diagnostic;
         }
-        return diagnostic.excerpting(lines.get(position.line() - 1), width);
+        return diagnostic.withExcerpt(lines.get(position.line() - 1), width);
     }
 }

@@ -18,7 +18,7 @@ public final class Suggestions {
             return Optional.empty();
         }
         String wanted = word.toLowerCase(Locale.ROOT);
-        int best = cutOff(word.length()) + 1;
+        int best = maxDistance(word.length()) + 1;
         String nearest = null;
         for (String candidate : candidates) {
             if (Math.abs(candidate.length() - word.length()) > best) {
@@ -45,7 +45,7 @@ public final class Suggestions {
                 .orElseGet(() -> "there are " + String.join(", ", known));
     }
 
-    private static int cutOff(int lengthChars) {
+    private static int maxDistance(int lengthChars) {
         return Math.min(4, 1 + (lengthChars - 1) / 4);
     }
 

@@ -29,7 +29,7 @@ final class DiagnosticsTest {
     }
 
     @Test
-    void render_tabsInFront_keepTheCaretUnderTheWord() {
+    void render_leadingTabs_keepCaretAligned() {
         diagnostics.source("a", List.of("\tbnid"));
         diagnostics.warning(new SourcePosition("a", 1, 2), 4, "m");
         assertThat(diagnostics.render()).isEqualTo("a:1:2: warning: m\n  \tbnid\n  \t^~~~\n");
@@ -67,7 +67,7 @@ final class DiagnosticsTest {
     }
 
     @Test
-    void add_pastTheBound_onlyCounts() {
+    void add_beyondLimit_onlyCounts() {
         for (int i = 0; i < Diagnostics.MAX_DIAGNOSTICS + 5; i++) {
             diagnostics.error(SourcePosition.ofFile("a"), 0, "m" + i);
         }

@@ -18,21 +18,21 @@ final class SuggestionsTest {
     }
 
     @Test
-    void nearest_mistypedWord_isTheWordMeant() {
-        List<String> words = List.of("backend", "bind", "balance", "default_backend");
-        assertThat(Suggestions.nearest("bnid", words)).contains("bind");
-        assertThat(Suggestions.nearest("ballance", words)).contains("balance");
-        assertThat(Suggestions.nearest("default-backend", words)).contains("default_backend");
-        assertThat(Suggestions.nearest("BIND", words)).contains("bind");
+    void nearest_typo_returnsIntendedKeyword() {
+        List<String> candidates = List.of("backend", "bind", "balance", "default_backend");
+        assertThat(Suggestions.nearest("bnid", candidates)).contains("bind");
+        assertThat(Suggestions.nearest("ballance", candidates)).contains("balance");
+        assertThat(Suggestions.nearest("default-backend", candidates)).contains("default_backend");
+        assertThat(Suggestions.nearest("BIND", candidates)).contains("bind");
     }
 
     @Test
     void nearest_unrelatedWord_isAbsent() {
-        List<String> words = List.of("backend", "bind", "balance");
-        assertThat(Suggestions.nearest("timeout", words)).isEmpty();
-        assertThat(Suggestions.nearest("", words)).isEmpty();
-        assertThat(Suggestions.nearest("x", words)).isEmpty();
-        assertThat(Suggestions.nearest("b".repeat(1000), words)).isEmpty();
+        List<String> candidates = List.of("backend", "bind", "balance");
+        assertThat(Suggestions.nearest("timeout", candidates)).isEmpty();
+        assertThat(Suggestions.nearest("", candidates)).isEmpty();
+        assertThat(Suggestions.nearest("x", candidates)).isEmpty();
+        assertThat(Suggestions.nearest("b".repeat(1000), candidates)).isEmpty();
     }
 
     @Test

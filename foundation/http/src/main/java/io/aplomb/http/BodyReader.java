@@ -11,18 +11,18 @@ public final class BodyReader {
     private final ChunkedDecoder chunks = new ChunkedDecoder();
     private BodyKind kind = BodyKind.NONE;
     private long remaining;
-    private long taken;
+    private long consumedBytes;
 
     /** Starts a new body. @param length the body length in bytes, used for {@link BodyKind#LENGTH} only */
-    public void begin(BodyKind bodyKind, long length, Compliance compliance) {
+    public void start(BodyKind bodyKind, long length, Compliance compliance) {
         if (bodyKind == BodyKind.LENGTH && length < 0) {
             throw new IllegalArgumentException("length " + length);
         }
         kind = bodyKind;
         remaining = bodyKind == BodyKind.LENGTH ? length : 0;
-        taken = 0;
+        consumedBytes = 0;
         if (bodyKind == BodyKind.CHUNKED) {
-            chunks.begin(compliance);
+            chunks.start(compliance);
         }
     }
 
@@ -71,12 +71,12 @@ public final class BodyReader {
     public long countedBytes(Dialect dialect, int majorVersion) {
         return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY
                 ? chunks.htxBytes(majorVersion == 1)
-                : taken;
+                : consumedBytes;
     }
 
     /** Returns a lower bound on the payload length, excluding framing. */
     public long knownPayloadBytes() {
-        return kind == BodyKind.CHUNKED ? chunks.payloadBytes() : taken + remaining;
+        return kind == BodyKind.CHUNKED ? chunks.payloadBytes() : consumedBytes + remaining;
     }
 
     /** Returns the reason for an {@link #ERROR} result, or null if there was none. */
@@ -91,15 +91,15 @@ public final class BodyReader {
 
     /** Scans the readable bytes without consuming them, for forwarding the body unchanged. @return the number of bytes that belong to this body, exactly which the caller must consume before the next call, or {@link #ERROR} if the body is malformed */
     public int scan(ByteBuf in) {
-        int count = kind == BodyKind.CHUNKED ? chunks.scan(in) : plain(in);
-        taken += Math.max(0, count);
+        int count = kind == BodyKind.CHUNKED ? chunks.scan(in) : scanUnchunked(in);
+        consumedBytes += Math.max(0, count);
         return count;
     }
 
     /** Consumes framing up to the next payload, for forwarding only the payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
     public int nextData(ByteBuf in) {
-        int count = kind == BodyKind.CHUNKED ? chunks.nextData(in) : plain(in);
-        taken += Math.max(0, count);
+        int count = kind == BodyKind.CHUNKED ? chunks.nextData(in) : scanUnchunked(in);
+        consumedBytes += Math.max(0, count);
         return count;
     }
 
@@ -117,13 +117,13 @@ public final class BodyReader {
         if (count > opaqueBytes()) {
             throw new IllegalArgumentException(count + " bytes of " + opaqueBytes());
         }
-        taken += count;
+        consumedBytes += count;
         if (kind == BodyKind.LENGTH) {
             remaining -= count;
         }
     }
 
-    private int plain(ByteBuf in) {
+    private int scanUnchunked(ByteBuf in) {
         int available = in.readableBytes();
         return switch (kind) {
             case NONE -> 0;

@@ -60,10 +60,10 @@ public final class ChunkedDecoder {
     /** Limits a chunk to 2^60 bytes; more digits could overflow a long. */
     private static final int MAX_SIZE_DIGITS = 15;
 
-    /** Maximum number of bytes by which size lines may exceed their allowance of {@link #FAIR_LINE_BYTES} plus twice the payload. Stops a sender from keeping the proxy busy with chunk extensions alone. */
+    /** Maximum number of bytes by which size lines may exceed their allowance of {@link #LINE_ALLOWANCE_BYTES} plus twice the payload. Stops a sender from keeping the proxy busy with chunk extensions alone. */
     private static final int MAX_EXCESS_BYTES = 16384;
 
-    private static final int FAIR_LINE_BYTES = 16;
+    private static final int LINE_ALLOWANCE_BYTES = 16;
 
     private static final int MAX_TRAILER_BYTES = 8192;
 
@@ -85,7 +85,7 @@ public final class ChunkedDecoder {
     private int aheadBytes;
 
     /** Starts a new body. */
-    public void begin(Compliance mode) {
+    public void start(Compliance mode) {
         state = State.SIZE_FIRST;
         compliance = mode;
         violation = null;
@@ -102,7 +102,7 @@ public final class ChunkedDecoder {
 
     /** Retains the trailers of this body, which {@link #nextData} would otherwise drop. */
     public void keepTrailers() {
-        forgetLookAhead();
+        discardLookAhead();
         trailers = new StringBuilder();
     }
 
@@ -148,7 +148,7 @@ public final class ChunkedDecoder {
             if (state == State.DATA) {
                 at += takeData(end - at);
             } else {
-                at = framing(in, at, end);
+                at = parseFraming(in, at, end);
                 if (at < 0) {
                     return false;
                 }
@@ -159,19 +159,19 @@ public final class ChunkedDecoder {
     }
 
     /** Restarts after a look-ahead, because removing the framing requires parsing those bytes again. */
-    private void forgetLookAhead() {
+    private void discardLookAhead() {
         if (aheadBytes > 0) {
-            begin(compliance);
+            start(compliance);
         }
     }
 
     /** Consumes framing up to the next payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
     public int nextData(ByteBuf in) {
-        forgetLookAhead();
+        discardLookAhead();
         int at = in.readerIndex();
         int end = in.writerIndex();
         while (at < end && state != State.DATA && state != State.FINISHED) {
-            at = framing(in, at, end);
+            at = parseFraming(in, at, end);
             if (at < 0) {
                 return ERROR;
             }
@@ -194,7 +194,7 @@ public final class ChunkedDecoder {
     }
 
     /** Parses framing up to payload, the end of the body or the end of input. Returns the next index, or a negative value on error. */
-    private int framing(ByteBuf in, int from, int end) {
+    private int parseFraming(ByteBuf in, int from, int end) {
         int at = from;
         while (at < end && state != State.DATA && state != State.FINISHED) {
             Violation found = accept(in.getByte(at));
@@ -204,7 +204,7 @@ public final class ChunkedDecoder {
                 return ERROR;
             }
             if (state == State.TRAILER_NAME && !in.isReadOnly()) {
-                in.setByte(at, Octets.LOWER[in.getByte(at) & 0xff]);
+                in.setByte(at, HttpChars.LOWER[in.getByte(at) & 0xff]);
             }
             at++;
         }
@@ -225,8 +225,8 @@ public final class ChunkedDecoder {
         };
     }
 
-    private @Nullable Violation expect(byte b, char wanted, State next, Violation otherwise) {
-        if (b != wanted) {
+    private @Nullable Violation expect(byte b, char expected, State next, Violation otherwise) {
+        if (b != expected) {
             return otherwise;
         }
         state = next;
@@ -234,7 +234,7 @@ public final class ChunkedDecoder {
     }
 
     private @Nullable Violation acceptSize(byte b) {
-        int digit = Octets.HEX[b & 0xff];
+        int digit = HttpChars.HEX[b & 0xff];
         if (digit >= 0) {
             if (state == State.SIZE_FIRST) {
                 state = State.SIZE;
@@ -277,7 +277,7 @@ public final class ChunkedDecoder {
             state = State.EXTENSION;
             return null;
         }
-        if (Octets.isBlank(b)) {
+        if (HttpChars.isBlank(b)) {
             state = State.SIZE_BLANK;
             return null;
         }
@@ -288,7 +288,7 @@ public final class ChunkedDecoder {
         if (b != '\n') {
             return Violation.CHUNK_LINE_END_INVALID;
         }
-        excessBytes = Math.max(0, excessBytes + lineBytes - FAIR_LINE_BYTES - 2 * remaining);
+        excessBytes = Math.max(0, excessBytes + lineBytes - LINE_ALLOWANCE_BYTES - 2 * remaining);
         state = remaining == 0 ? State.TRAILER_FIRST : State.DATA;
         return null;
     }
@@ -329,8 +329,8 @@ public final class ChunkedDecoder {
     }
 
     private @Nullable Violation acceptTrailerName(byte b) {
-        int lower = Octets.LOWER_TOKEN[b & 0xff];
-        keep(Octets.LOWER[b & 0xff]);
+        int lower = HttpChars.LOWER_TOKEN[b & 0xff];
+        keep(HttpChars.LOWER[b & 0xff]);
         if (lower != 0) {
             nameHash = 31 * nameHash + lower;
             nameLength++;

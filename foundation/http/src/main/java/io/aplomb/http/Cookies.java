@@ -40,7 +40,7 @@ public final class Cookies {
 
     /** Finds the first response cookie with the given name, starting at a field index. */
     public boolean findInResponse(HttpHead response, byte[] name, int firstField) {
-        for (int i = nextSetting(response, firstField); i >= 0; i = nextSetting(response, i + 1)) {
+        for (int i = nextSetCookieField(response, firstField); i >= 0; i = nextSetCookieField(response, i + 1)) {
             scanAt = response.valueOffset(i);
             int end = scanAt + response.valueLength(i);
             while (nextPair(response.array(), end)) {
@@ -55,7 +55,7 @@ public final class Cookies {
     }
 
     /** Returns the index of the first Set-Cookie or Set-Cookie2 field at or after {@code firstField}, or -1. */
-    public static int nextSetting(HttpHead response, int firstField) {
+    public static int nextSetCookieField(HttpHead response, int firstField) {
         int plain = response.indexOf(FieldName.SET_COOKIE, firstField);
         int list = response.indexOf(SET_COOKIE2, firstField);
         return plain < 0 || list < 0 ? Math.max(plain, list) : Math.min(plain, list);
@@ -191,7 +191,7 @@ public final class Cookies {
     /** Advances to the next {@code name=value} pair from {@link #scanAt}. A name without a value is not a cookie. */
     private boolean nextPair(byte[] bytes, int end) {
         int at = scanAt;
-        while (at < end && (Octets.isBlank(bytes[at]) || isSeparator(bytes[at]))) {
+        while (at < end && (HttpChars.isBlank(bytes[at]) || isSeparator(bytes[at]))) {
             at++;
         }
         if (at >= end) {
@@ -205,7 +205,7 @@ public final class Cookies {
         hasValue = at < end && bytes[at] == '=';
         if (hasValue) {
             at++;
-            while (at < end && Octets.isBlank(bytes[at])) {
+            while (at < end && HttpChars.isBlank(bytes[at])) {
                 at++;
             }
         }
@@ -232,7 +232,7 @@ public final class Cookies {
 
     private static int trimmed(byte[] bytes, int from, int end) {
         int at = end;
-        while (at > from && Octets.isBlank(bytes[at - 1])) {
+        while (at > from && HttpChars.isBlank(bytes[at - 1])) {
             at--;
         }
         return at;
@@ -256,23 +256,23 @@ public final class Cookies {
     private void removeBlanks(HttpHead head, int field) {
         int copied = head.valueOffset(field);
         int end = copied + head.valueLength(field);
-        StringBuilder tight = null;
+        StringBuilder compacted = null;
         scanAt = copied;
         while (nextPair(head.array(), end)) {
             if (hasValue && valueOffset > nameEnd + 1 && head.array()[pairOffset] != '$') {
-                tight = tight == null ? new StringBuilder() : tight;
-                tight.append(text(head, copied, nameEnd)).append('=');
+                compacted = compacted == null ? new StringBuilder() : compacted;
+                compacted.append(text(head, copied, nameEnd)).append('=');
                 copied = valueOffset;
             }
             scanAt = head.isRequest() ? pairEnd : endOfAttributes(head, field);
         }
-        if (tight != null) {
+        if (compacted != null) {
             // If the head is full, the field stays as received, which has the same meaning.
-            boolean _ = head.setValueAt(field, tight + text(head, copied, end));
+            boolean _ = head.setValueAt(field, compacted + text(head, copied, end));
         }
     }
 
     private static int nextField(HttpHead head, int from) {
-        return head.isRequest() ? head.indexOf(FieldName.COOKIE, from) : nextSetting(head, from);
+        return head.isRequest() ? head.indexOf(FieldName.COOKIE, from) : nextSetCookieField(head, from);
     }
 }

@@ -13,14 +13,14 @@ final class FieldList {
     static final int SIGNATURE = 4;
     static final int LINE_END = 5;
 
-    private static final int FIRST_CAPACITY = 8;
+    private static final int INITIAL_CAPACITY = 8;
 
     /** Separator and line end: {@code ": "} and CRLF. */
     private static final int LINE_OVERHEAD_BYTES = 4;
 
     private final HeadBytes bytes;
     final Dialect dialect;
-    int[] rows = new int[FIRST_CAPACITY * STRIDE];
+    int[] rows = new int[INITIAL_CAPACITY * STRIDE];
     int count;
 
     /** Upper bound on the encoded size of all lines, accurate to one byte per field. */
@@ -122,12 +122,12 @@ final class FieldList {
         }
         int oldEnd = rows[row + VALUE] + rows[row + VALUE_LENGTH];
         int newEnd = end;
-        while (newEnd > from && Octets.isBlank(bytes.array[newEnd - 1])) {
+        while (newEnd > from && HttpChars.isBlank(bytes.array[newEnd - 1])) {
             newEnd--;
         }
         if (rows[row + VALUE_LENGTH] == 0) {
             int start = from;
-            while (start < newEnd && Octets.isBlank(bytes.array[start])) {
+            while (start < newEnd && HttpChars.isBlank(bytes.array[start])) {
                 start++;
             }
             rows[row + VALUE] = start;

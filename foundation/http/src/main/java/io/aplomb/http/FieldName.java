@@ -67,19 +67,19 @@ public final class FieldName {
 
     /** Returns whether the text is a valid field name, that is, a non-empty token (RFC 9110 section 5.6.2). */
     public static boolean isValid(String name) {
-        return Octets.isToken(name);
+        return HttpChars.isToken(name);
     }
 
     /** Combines the length with the first, middle and last letters, ignoring case. This is almost as selective as hashing every byte, which would dominate the cost of parsing a name. */
     static int signature(byte[] bytes, int offset, int length) {
         return length << 24
-                ^ Octets.LOWER[bytes[offset] & 0xff] << 16
-                ^ Octets.LOWER[bytes[offset + (length >> 1)] & 0xff] << 8
-                ^ Octets.LOWER[bytes[offset + length - 1] & 0xff];
+                ^ HttpChars.LOWER[bytes[offset] & 0xff] << 16
+                ^ HttpChars.LOWER[bytes[offset + (length >> 1)] & 0xff] << 8
+                ^ HttpChars.LOWER[bytes[offset + length - 1] & 0xff];
     }
 
     boolean matches(byte[] bytes, int offset, int length) {
-        return length == lowerCase.length && Octets.equalsIgnoreCase(bytes, offset, lowerCase);
+        return length == lowerCase.length && HttpChars.equalsIgnoreCase(bytes, offset, lowerCase);
     }
 
     @Override

@@ -9,14 +9,14 @@ final class FieldParser {
     private final int maxFields;
 
     /** Maps each name byte to its stored form, or to 0 if it is not a token character. */
-    private final byte[] spelling;
+    private final byte[] nameTable;
 
     private boolean endOfHead;
 
     FieldParser(HeadParser parser, HeadLimits limits) {
         this.parser = parser;
         this.maxFields = limits.maxFields();
-        this.spelling = limits.dialect() == Dialect.HAPROXY ? Octets.LOWER_TOKEN : Octets.TOKEN;
+        this.nameTable = limits.dialect() == Dialect.HAPROXY ? HttpChars.LOWER_TOKEN : HttpChars.TOKEN;
     }
 
     /** Returns whether the last line parsed was the empty line. */
@@ -27,30 +27,30 @@ final class FieldParser {
     /** Returns the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
     int parse(HttpHead head, byte[] bytes, int from, int end) {
         endOfHead = false;
-        byte[] table = spelling;
-        int at = Octets.skipUsualName(bytes, from, end, table == Octets.LOWER_TOKEN);
+        byte[] table = nameTable;
+        int at = HttpChars.skipLettersAndHyphens(bytes, from, end, table == HttpChars.LOWER_TOKEN);
         for (; at < end; at++) {
-            byte spelt = table[bytes[at] & 0xff];
-            if (spelt == 0) {
+            byte mapped = table[bytes[at] & 0xff];
+            if (mapped == 0) {
                 break;
             }
-            bytes[at] = spelt;
+            bytes[at] = mapped;
         }
         if (at == end) {
             return MORE;
         }
         if (bytes[at] != ':' || at == from) {
-            return parseOddLine(head, bytes, from, at, end);
+            return parseIrregularLine(head, bytes, from, at, end);
         }
         return parseValue(head, bytes, from, at, end);
     }
 
     private int parseValue(HttpHead head, byte[] bytes, int from, int colon, int end) {
         int value = colon + 1;
-        while (value < end && Octets.isBlank(bytes[value])) {
+        while (value < end && HttpChars.isBlank(bytes[value])) {
             value++;
         }
-        int at = Octets.findControl(bytes, value, end);
+        int at = HttpChars.findControl(bytes, value, end);
         while (at < end && bytes[at] != '\r' && bytes[at] != '\n') {
             if (bytes[at] == 0) {
                 return parser.fail(Violation.FIELD_VALUE_NUL);
@@ -58,14 +58,14 @@ final class FieldParser {
             if (parser.refuses(Violation.FIELD_VALUE_CONTROL_CHARACTER, head)) {
                 return FAILED;
             }
-            at = Octets.findControl(bytes, at + 1, end);
+            at = HttpChars.findControl(bytes, at + 1, end);
         }
         int next = lineEnd(head, bytes, at, end);
         if (next < 0) {
             return next;
         }
         int valueEnd = at;
-        while (valueEnd > value && Octets.isBlank(bytes[valueEnd - 1])) {
+        while (valueEnd > value && HttpChars.isBlank(bytes[valueEnd - 1])) {
             valueEnd--;
         }
         if (head.fields.count >= maxFields) {
@@ -76,7 +76,7 @@ final class FieldParser {
         head.fields.addRow(
                 from, colon - from, value, valueEnd - value, signature, exact ? next : 0);
         Violation found =
-                FramingFields.note(head, bytes, from, colon - from, signature, value, valueEnd);
+                FramingFields.recordField(head, bytes, from, colon - from, signature, value, valueEnd);
         return found == null ? next : parser.fail(found);
     }
 
@@ -95,14 +95,14 @@ final class FieldParser {
     }
 
     /** Parses a line that does not start with a token and a colon. */
-    private int parseOddLine(HttpHead head, byte[] bytes, int from, int at, int end) {
+    private int parseIrregularLine(HttpHead head, byte[] bytes, int from, int at, int end) {
         byte found = bytes[at];
         if (at == from) {
             if (found == '\r' || found == '\n') {
                 endOfHead = true;
                 return lineEnd(head, bytes, at, end);
             }
-            if (Octets.isBlank(found)) {
+            if (HttpChars.isBlank(found)) {
                 return head.fields.count == 0
                         ? parser.fail(Violation.WHITESPACE_BEFORE_FIRST_FIELD)
                         : parseFold(head, bytes, from, end);
@@ -129,7 +129,7 @@ final class FieldParser {
         int at = from;
         while (at < end && bytes[at] != ':') {
             byte b = bytes[at];
-            if (Octets.isBlank(b)) {
+            if (HttpChars.isBlank(b)) {
                 return parser.fail(Violation.SPACE_BEFORE_COLON);
             }
             if (isControl(b)) {
@@ -138,7 +138,7 @@ final class FieldParser {
                                 ? Violation.FIELD_WITHOUT_COLON
                                 : Violation.FIELD_NAME_CONTROL_CHARACTER);
             }
-            bytes[at++] = spelling[b & 0xff] == 0 ? b : spelling[b & 0xff];
+            bytes[at++] = nameTable[b & 0xff] == 0 ? b : nameTable[b & 0xff];
         }
         return at == end ? MORE : parseValue(head, bytes, from, at, end);
     }
@@ -153,7 +153,7 @@ final class FieldParser {
         if (parser.refuses(fold, head)) {
             return FAILED;
         }
-        int at = Octets.findControl(bytes, from, end);
+        int at = HttpChars.findControl(bytes, from, end);
         while (at < end && bytes[at] != '\r' && bytes[at] != '\n') {
             if (bytes[at] == 0) {
                 return parser.fail(Violation.FIELD_VALUE_NUL);
@@ -161,7 +161,7 @@ final class FieldParser {
             if (parser.refuses(Violation.FIELD_VALUE_CONTROL_CHARACTER, head)) {
                 return FAILED;
             }
-            at = Octets.findControl(bytes, at + 1, end);
+            at = HttpChars.findControl(bytes, at + 1, end);
         }
         int next = lineEnd(head, bytes, at, end);
         if (next < 0) {

@@ -49,9 +49,9 @@ public final class Framing {
         restore(head, FieldName.TRANSFER_ENCODING, head.isChunked() ? "chunked" : "");
         // A zero Content-Length on a request without a body is harmless, and some servers require
         // it.
-        boolean saysEmpty =
+        boolean declaresEmpty =
                 head.isRequest() && !head.isChunked() && head.contains(FieldName.CONTENT_LENGTH);
-        long length = Math.max(head.contentLength(), saysEmpty ? 0 : -1);
+        long length = Math.max(head.contentLength(), declaresEmpty ? 0 : -1);
         restore(head, FieldName.CONTENT_LENGTH, length < 0 ? "" : Long.toString(length));
     }
 
@@ -72,7 +72,7 @@ public final class Framing {
     public static void declare(HttpHead head, long lengthBytes) {
         head.contentLength = lengthBytes;
         if (lengthBytes < 0) {
-            head.facts |= HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING;
+            head.flags |= HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING;
         }
         restoreFields(head);
     }

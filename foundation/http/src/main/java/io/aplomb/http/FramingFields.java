@@ -35,13 +35,13 @@ final class FramingFields {
                 };
         return candidate != null
                         && candidate.signature == signature
-                        && Octets.equalsIgnoreCase(bytes, name, candidate.lowerCase)
+                        && HttpChars.equalsIgnoreCase(bytes, name, candidate.lowerCase)
                 ? candidate
                 : null;
     }
 
     /** Records the field just added. Returns a violation that every mode rejects, or null. */
-    static @Nullable Violation note(
+    static @Nullable Violation recordField(
             HttpHead head,
             byte[] bytes,
             int name,
@@ -54,34 +54,34 @@ final class FramingFields {
             return null;
         }
         return switch (length) {
-            case 4 -> noteHost(head);
-            case 6 -> noteExpect(head, bytes, value, valueEnd);
-            case 7 -> noteUpgrade(head, value, valueEnd);
-            case 10 -> noteConnection(head, bytes, value, valueEnd);
-            case 14 -> noteContentLength(head, bytes, value, valueEnd);
-            default -> noteTransferEncoding(head, bytes, value, valueEnd);
+            case 4 -> recordHost(head);
+            case 6 -> recordExpect(head, bytes, value, valueEnd);
+            case 7 -> recordUpgrade(head, value, valueEnd);
+            case 10 -> recordConnection(head, bytes, value, valueEnd);
+            case 14 -> recordContentLength(head, bytes, value, valueEnd);
+            default -> recordTransferEncoding(head, bytes, value, valueEnd);
         };
     }
 
-    private static @Nullable Violation noteHost(HttpHead head) {
-        head.hosts++;
+    private static @Nullable Violation recordHost(HttpHead head) {
+        head.hostCount++;
         return null;
     }
 
-    private static @Nullable Violation noteUpgrade(HttpHead head, int value, int valueEnd) {
+    private static @Nullable Violation recordUpgrade(HttpHead head, int value, int valueEnd) {
         if (valueEnd > value) {
-            head.facts |= HttpHead.UPGRADE;
+            head.flags |= HttpHead.UPGRADE;
         }
         return null;
     }
 
-    private static @Nullable Violation noteExpect(HttpHead head, byte[] bytes, int from, int end) {
-        head.facts |= is(bytes, from, end, CONTINUE) ? HttpHead.EXPECT_100 : HttpHead.EXPECT_OTHER;
+    private static @Nullable Violation recordExpect(HttpHead head, byte[] bytes, int from, int end) {
+        head.flags |= is(bytes, from, end, CONTINUE) ? HttpHead.EXPECT_100 : HttpHead.EXPECT_OTHER;
         return null;
     }
 
     /** RFC 9110 section 7.6.1. */
-    private static @Nullable Violation noteConnection(
+    private static @Nullable Violation recordConnection(
             HttpHead head, byte[] bytes, int from, int end) {
         int at = from;
         while (at < end) {
@@ -89,13 +89,13 @@ final class FramingFields {
             int first = skipBlanks(bytes, at, comma);
             int last = trimBlanks(bytes, first, comma);
             if (is(bytes, first, last, KEEP_ALIVE)) {
-                head.facts |= HttpHead.KEEP_ALIVE;
+                head.flags |= HttpHead.KEEP_ALIVE;
             } else if (is(bytes, first, last, CLOSE)) {
-                head.facts |= HttpHead.CLOSE;
+                head.flags |= HttpHead.CLOSE;
             } else if (is(bytes, first, last, UPGRADE)) {
-                head.facts |= HttpHead.UPGRADE_OPTION;
+                head.flags |= HttpHead.UPGRADE_OPTION;
             } else if (last > first) {
-                head.facts |= HttpHead.OTHER_OPTION;
+                head.flags |= HttpHead.OTHER_OPTION;
             }
             at = comma + 1;
         }
@@ -103,7 +103,7 @@ final class FramingFields {
     }
 
     /** Parses Content-Length (RFC 9110 section 8.6), including the repeated values that RFC 9112 section 6.3 rule 5 allows merging. */
-    private static @Nullable Violation noteContentLength(
+    private static @Nullable Violation recordContentLength(
             HttpHead head, byte[] bytes, int from, int end) {
         int at = from;
         do {
@@ -115,13 +115,13 @@ final class FramingFields {
                 return Violation.CONTENT_LENGTH_INVALID;
             }
             if (head.contentLength >= 0) {
-                head.facts |= HttpHead.LENGTH_REPEATED;
+                head.flags |= HttpHead.LENGTH_REPEATED;
                 if (head.contentLength != length) {
                     return Violation.CONTENT_LENGTH_CONFLICT;
                 }
             }
             if (last - first > 1 && bytes[first] == '0') {
-                head.facts |= HttpHead.LENGTH_PADDED;
+                head.flags |= HttpHead.LENGTH_PADDED;
             }
             head.contentLength = length;
             at = comma + 1;
@@ -130,9 +130,9 @@ final class FramingFields {
     }
 
     /** Parses Transfer-Encoding (RFC 9112 section 6.1). Its lines form one list, so the head holds the state between calls. */
-    private static @Nullable Violation noteTransferEncoding(
+    private static @Nullable Violation recordTransferEncoding(
             HttpHead head, byte[] bytes, int from, int end) {
-        head.facts |= HttpHead.TRANSFER_ENCODING;
+        head.flags |= HttpHead.TRANSFER_ENCODING;
         int at = from;
         do {
             int comma = elementEnd(bytes, at, end);
@@ -141,10 +141,10 @@ final class FramingFields {
             if (!isCoding(bytes, first, last)) {
                 return Violation.TRANSFER_ENCODING_INVALID;
             }
-            if ((head.facts & HttpHead.CHUNKED) != 0) {
+            if ((head.flags & HttpHead.CHUNKED) != 0) {
                 return Violation.TRANSFER_ENCODING_CHUNKED_REPEATED;
             }
-            head.facts |=
+            head.flags |=
                     is(bytes, first, last, CHUNKED) ? HttpHead.CHUNKED : HttpHead.OTHER_CODING;
             at = comma + 1;
         } while (at <= end);
@@ -154,24 +154,24 @@ final class FramingFields {
     /** Returns whether the range is a token, ignoring any parameters after it. */
     private static boolean isCoding(byte[] bytes, int from, int end) {
         int at = from;
-        while (at < end && Octets.LOWER_TOKEN[bytes[at] & 0xff] != 0) {
+        while (at < end && HttpChars.LOWER_TOKEN[bytes[at] & 0xff] != 0) {
             at++;
         }
-        return at > from && (at == end || Octets.isBlank(bytes[at]) || bytes[at] == ';');
+        return at > from && (at == end || HttpChars.isBlank(bytes[at]) || bytes[at] == ';');
     }
 
-    private static boolean is(byte[] bytes, int from, int end, byte[] wanted) {
-        return end - from == wanted.length && Octets.equalsIgnoreCase(bytes, from, wanted);
+    private static boolean is(byte[] bytes, int from, int end, byte[] expected) {
+        return end - from == expected.length && HttpChars.equalsIgnoreCase(bytes, from, expected);
     }
 
     private static int elementEnd(byte[] bytes, int from, int end) {
-        int comma = Octets.indexOf(bytes, from, end, ',');
+        int comma = HttpChars.indexOf(bytes, from, end, ',');
         return comma < 0 ? end : comma;
     }
 
     private static int skipBlanks(byte[] bytes, int from, int end) {
         int at = from;
-        while (at < end && Octets.isBlank(bytes[at])) {
+        while (at < end && HttpChars.isBlank(bytes[at])) {
             at++;
         }
         return at;
@@ -179,7 +179,7 @@ final class FramingFields {
 
     private static int trimBlanks(byte[] bytes, int from, int end) {
         int at = end;
-        while (at > from && Octets.isBlank(bytes[at - 1])) {
+        while (at > from && HttpChars.isBlank(bytes[at - 1])) {
             at--;
         }
         return at;

@@ -5,12 +5,12 @@ import java.util.Arrays;
 /** Append-only buffer of one head: the received bytes, followed by those added by edits. Offsets into it stay valid. */
 final class HeadBytes {
     /** Kept small because every connection and HTTP/2 stream allocates two heads, even if unused. */
-    private static final int FIRST_CAPACITY_BYTES = 128;
+    private static final int INITIAL_CAPACITY_BYTES = 128;
 
     /** Edits leave unused bytes behind, so the array may grow to this multiple of the head size limit. */
     private static final int DEAD_BYTES_FACTOR = 7;
 
-    byte[] array = new byte[FIRST_CAPACITY_BYTES];
+    byte[] array = new byte[INITIAL_CAPACITY_BYTES];
     int length;
     private final int maxLength;
 
@@ -27,7 +27,7 @@ final class HeadBytes {
         if (extraBytes > maxLength - length) {
             return false;
         }
-        int needed = length + extraBytes + Octets.SLACK;
+        int needed = length + extraBytes + HttpChars.SLACK;
         if (needed > array.length) {
             array = Arrays.copyOf(array, Math.max(needed, array.length * 2));
         }

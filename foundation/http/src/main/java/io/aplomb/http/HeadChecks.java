@@ -26,7 +26,7 @@ final class HeadChecks {
         return found;
     }
 
-    private static @Nullable Violation judge(HeadParser parser, HttpHead head, Violation found) {
+    private static @Nullable Violation unlessTolerated(HeadParser parser, HttpHead head, Violation found) {
         return parser.refuses(found, head) ? found : null;
     }
 
@@ -34,23 +34,23 @@ final class HeadChecks {
         StartLine line = head.start;
         if (line.authorityLength > 0) {
             Violation found = TargetForm.checkAuthority(line, head.bytes.array);
-            return found == null ? null : judge(parser, head, found);
+            return found == null ? null : unlessTolerated(parser, head, found);
         }
         boolean asterisk = line.pathLength == 0;
         return asterisk && line.method != HttpMethod.OPTIONS
-                ? judge(parser, head, Violation.ASTERISK_FORM_WITHOUT_OPTIONS)
+                ? unlessTolerated(parser, head, Violation.ASTERISK_FORM_WITHOUT_OPTIONS)
                 : null;
     }
 
     /** RFC 9112 sections 3.2 and 3.2.2. */
     private static @Nullable Violation checkHost(HeadParser parser, HttpHead head) {
-        if (head.hosts == 0) {
+        if (head.hostCount == 0) {
             return head.minorVersion() == 0 || parser.isBehindHttp2()
                     ? null
-                    : judge(parser, head, Violation.HOST_MISSING);
+                    : unlessTolerated(parser, head, Violation.HOST_MISSING);
         }
         int index = head.hostIndex();
-        if (head.hosts > 1) {
+        if (head.hostCount > 1) {
             Violation found = checkHostsAgree(parser, head, index);
             if (found != null) {
                 return found;
@@ -60,14 +60,14 @@ final class HeadChecks {
         int from = head.valueOffset(index);
         int end = from + head.valueLength(index);
         if (!TargetForm.isHostAndPort(bytes, from, end)) {
-            Violation found = judge(parser, head, Violation.HOST_INVALID);
+            Violation found = unlessTolerated(parser, head, Violation.HOST_INVALID);
             if (found != null) {
                 return found;
             }
         }
         return head.start.authorityLength > 0
                         && !TargetForm.namesSameHost(head.start, bytes, from, end)
-                ? judge(parser, head, Violation.AUTHORITY_DIFFERS_FROM_HOST)
+                ? unlessTolerated(parser, head, Violation.AUTHORITY_DIFFERS_FROM_HOST)
                 : null;
     }
 
@@ -98,11 +98,11 @@ final class HeadChecks {
                 head.tolerated |= Violation.CONTENT_LENGTH_WITH_TRANSFER_ENCODING.bit();
                 head.remove(FieldName.CONTENT_LENGTH);
                 head.contentLength = -1;
-                head.facts |= HttpHead.MUST_CLOSE;
+                head.flags |= HttpHead.MUST_CLOSE;
             }
             return null;
         }
-        if ((head.facts & HttpHead.LENGTH_REPEATED) != 0) {
+        if ((head.flags & HttpHead.LENGTH_REPEATED) != 0) {
             Violation repeated =
                     head.isRequest()
                             ? Violation.CONTENT_LENGTH_REPEATED_IN_REQUEST
@@ -111,16 +111,16 @@ final class HeadChecks {
                 return repeated;
             }
         }
-        if ((head.facts & (HttpHead.LENGTH_REPEATED | HttpHead.LENGTH_PADDED)) != 0) {
-            reduceLengths(head);
+        if ((head.flags & (HttpHead.LENGTH_REPEATED | HttpHead.LENGTH_PADDED)) != 0) {
+            normalizeContentLength(head);
         }
         return null;
     }
 
     /** Removes the framing of a CONNECT request, which has no content (RFC 9110 section 9.3.6): the bytes that follow belong to the tunnel. The connection must close if the tunnel is refused, so that the declared body is not parsed as a request. */
     private static void dropFraming(HttpHead head) {
-        head.facts |= HttpHead.MUST_CLOSE;
-        head.facts &= ~(HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING);
+        head.flags |= HttpHead.MUST_CLOSE;
+        head.flags &= ~(HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING);
         head.contentLength = -1;
         head.remove(FieldName.CONTENT_LENGTH);
         head.remove(FieldName.TRANSFER_ENCODING);
@@ -135,13 +135,13 @@ final class HeadChecks {
                     ? Violation.TRANSFER_ENCODING_NOT_CHUNKED_LAST
                     : Violation.TRANSFER_CODING_UNSUPPORTED;
         }
-        return (head.facts & HttpHead.OTHER_CODING) != 0
+        return (head.flags & HttpHead.OTHER_CODING) != 0
                 ? Violation.TRANSFER_CODING_UNSUPPORTED
                 : null;
     }
 
     /** Leaves a single Content-Length without leading zeros, which no recipient can read as octal or as a list. */
-    private static void reduceLengths(HttpHead head) {
+    private static void normalizeContentLength(HttpHead head) {
         int first = head.indexOf(FieldName.CONTENT_LENGTH, 0);
         for (int i = head.indexOf(FieldName.CONTENT_LENGTH, first + 1);
                 i >= 0;

@@ -26,7 +26,7 @@ public record HeadLimits(
         this(maxHeadBytes, rewriteReserveBytes, maxFields, Dialect.RFC);
     }
 
-    public HeadLimits in(Dialect other) {
+    public HeadLimits withDialect(Dialect other) {
         return new HeadLimits(maxHeadBytes, rewriteReserveBytes, maxFields, other);
     }
 

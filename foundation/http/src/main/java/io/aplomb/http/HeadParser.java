@@ -31,7 +31,7 @@ public final class HeadParser {
 
     private final Compliance compliance;
     private @Nullable Violation violation;
-    private boolean begun;
+    private boolean started;
     private boolean startLineDone;
 
     /** Start offset of the current line. */
@@ -75,19 +75,19 @@ public final class HeadParser {
 
     /** Returns whether part of a head has arrived. A client that times out in this state gets a 408 response. */
     public boolean isInsideHead() {
-        return begun && (startLineDone || searched > lineStart);
+        return started && (startLineDone || searched > lineStart);
     }
 
     /** Resets the parser for use on another connection. */
     public void reset() {
         violation = null;
-        begun = false;
+        started = false;
     }
 
     /** Continues parsing. @param in the input, which must start at the head's first byte until {@link Result#COMPLETE} @param head the destination, which must be the same object until then; cleared at the start of each head */
     public Result parse(ByteBuf in, HttpHead head) {
-        if (!begun) {
-            begin(head);
+        if (!started) {
+            startHead(head);
         }
         if (violation != null) {
             return Result.ERROR;
@@ -110,25 +110,25 @@ public final class HeadParser {
         }
     }
 
-    private void begin(HttpHead head) {
+    private void startHead(HttpHead head) {
         head.reset();
         violation = null;
-        begun = true;
+        started = true;
         startLineDone = false;
         lineStart = 0;
         searched = 0;
     }
 
     private boolean copyMore(ByteBuf in, HeadBytes bytes) {
-        int have = bytes.length;
-        int step = Math.max(FIRST_COPY_BYTES, have);
+        int copiedBytes = bytes.length;
+        int step = Math.max(FIRST_COPY_BYTES, copiedBytes);
         int count =
-                Math.min(in.readableBytes() - have, Math.min(step, limits.maxHeadBytes() - have));
+                Math.min(in.readableBytes() - copiedBytes, Math.min(step, limits.maxHeadBytes() - copiedBytes));
         if (count <= 0 || !bytes.reserve(count)) {
             return false;
         }
-        in.getBytes(in.readerIndex() + have, bytes.array, have, count);
-        bytes.length = have + count;
+        in.getBytes(in.readerIndex() + copiedBytes, bytes.array, copiedBytes, count);
+        bytes.length = copiedBytes + count;
         return true;
     }
 
@@ -201,7 +201,7 @@ public final class HeadParser {
             return Result.ERROR;
         }
         in.skipBytes(headEnd);
-        begun = false;
+        started = false;
         return Result.COMPLETE;
     }
 

@@ -26,12 +26,12 @@ public final class HttpHead {
     final StartLine start;
 
     /** Current size limit for edits. */
-    private int roomBytes;
+    private int editLimitBytes;
 
-    int facts;
+    int flags;
 
     /** Number of Host fields received. */
-    int hosts;
+    int hostCount;
 
     long contentLength;
     long tolerated;
@@ -45,7 +45,7 @@ public final class HttpHead {
         this.bytes = new HeadBytes(limits.maxEncodedBytes());
         this.fields = new FieldList(bytes, limits.dialect());
         this.start = new StartLine(bytes);
-        this.roomBytes = limits.maxEncodedBytes();
+        this.editLimitBytes = limits.maxEncodedBytes();
         reset();
     }
 
@@ -59,8 +59,8 @@ public final class HttpHead {
     }
 
     /** Lowers the size limit for later edits by the given number of bytes; 0 restores the full limit. */
-    public void withhold(int takenBytes) {
-        roomBytes = maxEncodedBytes() - takenBytes;
+    public void reserveBytes(int reservedBytes) {
+        editLimitBytes = maxEncodedBytes() - reservedBytes;
     }
 
     /** Clears the head for the next message. */
@@ -68,8 +68,8 @@ public final class HttpHead {
         bytes.length = 0;
         fields.clear();
         start.clear();
-        facts = 0;
-        hosts = 0;
+        flags = 0;
+        hostCount = 0;
         contentLength = -1;
         tolerated = 0;
     }
@@ -77,7 +77,7 @@ public final class HttpHead {
     /** Resets the head to a locally generated request without fields. @throws IllegalArgumentException if the method is not a token or the target has whitespace or control characters */
     public void startRequest(String method, String target, int minorVersion) {
         reset();
-        start.beRequest(minorVersion);
+        start.initRequest(minorVersion);
         if (!setMethod(method) || !setTarget(target)) {
             throw new IllegalArgumentException("not a request line: " + method + " " + target);
         }
@@ -86,7 +86,7 @@ public final class HttpHead {
     /** Resets the head to a locally generated response without fields. @throws IllegalArgumentException if the status does not have three digits or the reason has control characters */
     public void startResponse(int minorVersion, int status, String reason) {
         reset();
-        start.beResponse(minorVersion);
+        start.initResponse(minorVersion);
         if (!setStatus(status, reason)) {
             throw new IllegalArgumentException("not a status line: " + status + " " + reason);
         }
@@ -114,7 +114,7 @@ public final class HttpHead {
     }
 
     /** Marks the message as translated from HTTP/2. */
-    public void cameByHttp2() {
+    public void markHttp2() {
         start.majorVersion = 2;
     }
 
@@ -186,7 +186,7 @@ public final class HttpHead {
     }
 
     public boolean setMethod(String method) {
-        return fits(method.length()) && Octets.isToken(method) && start.setMethod(method);
+        return fits(method.length()) && HttpChars.isToken(method) && start.setMethod(method);
     }
 
     public boolean setTarget(String target) {
@@ -274,13 +274,13 @@ public final class HttpHead {
         return index < 0 ? "" : value(index);
     }
 
-    public boolean valueEquals(int index, byte[] wanted) {
+    public boolean valueEquals(int index, byte[] expected) {
         int offset = valueOffset(index);
-        if (valueLength(index) != wanted.length) {
+        if (valueLength(index) != expected.length) {
             return false;
         }
-        for (int i = 0; i < wanted.length; i++) {
-            if (bytes.array[offset + i] != wanted[i]) {
+        for (int i = 0; i < expected.length; i++) {
+            if (bytes.array[offset + i] != expected[i]) {
                 return false;
             }
         }
@@ -290,7 +290,7 @@ public final class HttpHead {
     /** Compares a field value with lower-case text, ignoring ASCII case. */
     public boolean valueEqualsIgnoreCase(int index, byte[] lowerCase) {
         return valueLength(index) == lowerCase.length
-                && Octets.equalsIgnoreCase(bytes.array, valueOffset(index), lowerCase);
+                && HttpChars.equalsIgnoreCase(bytes.array, valueOffset(index), lowerCase);
     }
 
     /** Returns the array that all offsets refer to. The caller must not modify it, nor use it after the next edit, parse or reset, which may replace it. */
@@ -317,7 +317,7 @@ public final class HttpHead {
     /** Adds a field after all others. */
     public boolean add(FieldName name, String value) {
         return fits(name.wire.length + value.length() + 4)
-                && Octets.isFieldContent(value)
+                && HttpChars.isFieldContent(value)
                 && fields.append(name, value);
     }
 
@@ -338,9 +338,9 @@ public final class HttpHead {
     /** Removes all fields of that name and adds one at the end. */
     public boolean set(FieldName name, String value) {
         int before = fields.count;
-        int former = indexOf(name);
-        int growth = value.length() + (former < 0 ? name.wire.length + 4 : -valueLength(former));
-        if (!fits(growth) || !Octets.isFieldContent(value) || !fields.append(name, value)) {
+        int previous = indexOf(name);
+        int growth = value.length() + (previous < 0 ? name.wire.length + 4 : -valueLength(previous));
+        if (!fits(growth) || !HttpChars.isFieldContent(value) || !fields.append(name, value)) {
             return false;
         }
         for (int i = before - 1; i >= 0; i--) {
@@ -353,7 +353,7 @@ public final class HttpHead {
 
     public boolean setValueAt(int index, String value) {
         return fits(Math.max(0, value.length() - valueLength(index)))
-                && Octets.isFieldContent(value)
+                && HttpChars.isFieldContent(value)
                 && fields.replaceValue(index, value);
     }
 
@@ -374,16 +374,16 @@ public final class HttpHead {
     /** Removes the Upgrade field and clears the upgrade flag. */
     public void dropUpgrade() {
         remove(FieldName.UPGRADE);
-        facts &= ~UPGRADE;
+        flags &= ~UPGRADE;
     }
 
     /** Rewrites each field name with its spelling from the map, or in lower case if it has none. @param spellings the spellings, keyed by lower-case name */
-    public void respell(Map<String, String> spellings) {
+    public void adjustNameCase(Map<String, String> spellings) {
         for (int i = 0; i < fields.count; i++) {
             String lower = name(i).toLowerCase(Locale.ROOT);
-            byte[] spelt =
+            byte[] spelling =
                     spellings.getOrDefault(lower, lower).getBytes(StandardCharsets.ISO_8859_1);
-            System.arraycopy(spelt, 0, bytes.array, nameOffset(i), nameLength(i));
+            System.arraycopy(spelling, 0, bytes.array, nameOffset(i), nameLength(i));
         }
     }
 
@@ -409,44 +409,44 @@ public final class HttpHead {
 
     /** Returns whether chunked is the last transfer coding. */
     public boolean isChunked() {
-        return (facts & CHUNKED) != 0;
+        return (flags & CHUNKED) != 0;
     }
 
     public boolean hasTransferEncoding() {
-        return (facts & TRANSFER_ENCODING) != 0;
+        return (flags & TRANSFER_ENCODING) != 0;
     }
 
     /** Returns whether {@code Connection} contains {@code close}. */
     public boolean hasCloseOption() {
-        return (facts & CLOSE) != 0;
+        return (flags & CLOSE) != 0;
     }
 
     /** Returns whether {@code Connection} contains {@code keep-alive}. */
     public boolean hasKeepAliveOption() {
-        return (facts & KEEP_ALIVE) != 0;
+        return (flags & KEEP_ALIVE) != 0;
     }
 
     /** Returns whether {@code Connection} names additional hop-by-hop fields. */
     public boolean hasOtherConnectionOption() {
-        return (facts & OTHER_OPTION) != 0;
+        return (flags & OTHER_OPTION) != 0;
     }
 
     /** Returns whether the message requests or accepts a protocol upgrade (RFC 9110 section 7.8). */
     public boolean isUpgrade() {
-        return (facts & (UPGRADE | UPGRADE_OPTION)) == (UPGRADE | UPGRADE_OPTION);
+        return (flags & (UPGRADE | UPGRADE_OPTION)) == (UPGRADE | UPGRADE_OPTION);
     }
 
     /** Returns whether the client waits for {@code 100 Continue}. Always false for HTTP/1.0 (RFC 9110 section 10.1.1). */
     public boolean expectsContinue() {
-        return (facts & EXPECT_100) != 0 && start.minorVersion >= 1;
+        return (flags & EXPECT_100) != 0 && start.minorVersion >= 1;
     }
 
     /** Returns whether the connection may carry another message after this one (RFC 9112 section 9.3). */
     public boolean isPersistent() {
-        if ((facts & (CLOSE | MUST_CLOSE)) != 0) {
+        if ((flags & (CLOSE | MUST_CLOSE)) != 0) {
             return false;
         }
-        return start.minorVersion >= 1 || (facts & KEEP_ALIVE) != 0;
+        return start.minorVersion >= 1 || (flags & KEEP_ALIVE) != 0;
     }
 
     /** Returns the index of the Host field, or -1. */
@@ -483,7 +483,7 @@ public final class HttpHead {
     }
 
     private boolean fits(int extraBytes) {
-        return extraBytes <= roomBytes - HtxSizes.occupied(this);
+        return extraBytes <= editLimitBytes - HtxSizes.occupiedBytes(this);
     }
 
     private String text(int offset, int length) {

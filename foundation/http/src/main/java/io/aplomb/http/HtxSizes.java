@@ -43,12 +43,12 @@ public final class HtxSizes {
     }
 
     /** Returns the size to count for a head: its HTX size in the HAProxy dialect, otherwise its wire size. */
-    public static int counted(HttpHead head) {
+    public static int countedBytes(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY ? ofHead(head) : head.encodedBytes();
     }
 
     /** Returns how much of {@code tune.bufsize} a head occupies in its dialect. */
-    public static int occupied(HttpHead head) {
+    public static int occupiedBytes(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY
                 ? HEADER_BYTES + ofHead(head) + DESCRIPTOR_BYTES * (head.fields.count + 2)
                 : head.encodedBytes();

@@ -20,11 +20,11 @@ public final class PercentCoding {
             switch (c) {
                 case '+' -> out.append(inParameters ? ' ' : '+');
                 case '%' -> {
-                    int octet = octet(text, i);
-                    if (octet < 0) {
+                    int decoded = decodeEscape(text, i);
+                    if (decoded < 0) {
                         return null;
                     }
-                    out.append((char) octet);
+                    out.append((char) decoded);
                     i += 2;
                 }
                 default -> {
@@ -37,7 +37,7 @@ public final class PercentCoding {
     }
 
     /** Returns the byte encoded by the escape sequence at the index, or -1 if it is invalid. */
-    static int octet(String text, int percentIndex) {
+    static int decodeEscape(String text, int percentIndex) {
         if (percentIndex + 2 >= text.length()) {
             return -1;
         }
@@ -47,7 +47,7 @@ public final class PercentCoding {
     }
 
     private static int hex(char c) {
-        return c > 255 ? -1 : Octets.HEX[c];
+        return c > 255 ? -1 : HttpChars.HEX[c];
     }
 
     /** Encodes everything but the unreserved characters of RFC 3986 section 2.3. */
@@ -65,8 +65,8 @@ public final class PercentCoding {
     }
 
     static boolean isUnreserved(int c) {
-        return Octets.isLetter(c)
-                || Octets.isDigit(c)
+        return HttpChars.isLetter(c)
+                || HttpChars.isDigit(c)
                 || c == '-'
                 || c == '.'
                 || c == '_'

@@ -57,12 +57,12 @@ final class StartLine {
         reasonLength = 0;
     }
 
-    void beRequest(int minor) {
+    void initRequest(int minor) {
         isRequest = true;
         setMinorVersion(minor);
     }
 
-    void beResponse(int minor) {
+    void initResponse(int minor) {
         isRequest = false;
         setMinorVersion(minor);
     }
@@ -125,7 +125,7 @@ final class StartLine {
         }
         int offset = bytes.length;
         bytes.append(target);
-        point(offset);
+        useTargetAt(offset);
         return true;
     }
 
@@ -158,7 +158,7 @@ final class StartLine {
             bytes.append('?');
         }
         bytes.append(query);
-        point(offset);
+        useTargetAt(offset);
         return true;
     }
 
@@ -172,17 +172,17 @@ final class StartLine {
         bytes.append(bytes.array, targetOffset, pathOffset - targetOffset);
         bytes.append(text);
         bytes.append(bytes.array, keepFrom, keepEnd - keepFrom);
-        point(offset);
+        useTargetAt(offset);
         return true;
     }
 
     /** Uses the bytes appended at the offset as the target and locates its components. */
-    private void point(int offset) {
+    private void useTargetAt(int offset) {
         targetOffset = offset;
         targetLength = bytes.length - offset;
         rawEnd = 0;
         TargetForm.locate(
-                this, bytes.array, Octets.indexOf(bytes.array, offset, bytes.length, '?'));
+                this, bytes.array, HttpChars.indexOf(bytes.array, offset, bytes.length, '?'));
     }
 
     /** Returns whether the target is in authority-form or asterisk-form, which have no path. */
@@ -195,7 +195,7 @@ final class StartLine {
     }
 
     boolean setStatus(int newStatus, String reason) {
-        if (newStatus < 100 || newStatus > 999 || !Octets.isFieldContent(reason)) {
+        if (newStatus < 100 || newStatus > 999 || !HttpChars.isFieldContent(reason)) {
             return false;
         }
         if (!bytes.reserve(reason.length())) {

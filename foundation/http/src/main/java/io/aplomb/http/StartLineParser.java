@@ -18,7 +18,7 @@ final class StartLineParser {
     private static final int SLASH_TWO_DOT = '/' | '2' << 8 | '.' << 16;
 
     /** Marker for HTTP/2.0, which is treated as 1.1 where it is allowed. */
-    private static final int SECOND_VERSION = 20;
+    private static final int VERSION_2_0 = 20;
 
     private static final int LOW_THREE_BYTES = 0xffffff;
     private static final int VERSION_BYTES = 8;
@@ -71,7 +71,7 @@ final class StartLineParser {
 
     private int parseMethod(StartLine line, byte[] bytes, int from, int end) {
         int at = from;
-        while (at < end && Octets.LOWER_TOKEN[bytes[at] & 0xff] != 0) {
+        while (at < end && HttpChars.LOWER_TOKEN[bytes[at] & 0xff] != 0) {
             at++;
         }
         if (at == end) {
@@ -93,16 +93,16 @@ final class StartLineParser {
         boolean nonAscii = false;
         boolean fragment = false;
         for (; at < end; at++) {
-            byte kind = Octets.TARGET[bytes[at] & 0xff];
-            if (kind == Octets.TARGET_OK) {
+            byte kind = HttpChars.TARGET[bytes[at] & 0xff];
+            if (kind == HttpChars.TARGET_OK) {
                 continue;
             }
-            if (kind >= Octets.TARGET_SPACE) {
+            if (kind >= HttpChars.TARGET_SPACE) {
                 break;
             }
-            queryMark = kind == Octets.TARGET_QUERY && queryMark < 0 ? at : queryMark;
-            fragment |= kind == Octets.TARGET_FRAGMENT;
-            nonAscii |= kind == Octets.TARGET_NON_ASCII;
+            queryMark = kind == HttpChars.TARGET_QUERY && queryMark < 0 ? at : queryMark;
+            fragment |= kind == HttpChars.TARGET_FRAGMENT;
+            nonAscii |= kind == HttpChars.TARGET_NON_ASCII;
         }
         if (at == end) {
             return MORE;
@@ -137,14 +137,14 @@ final class StartLineParser {
             return minor;
         }
         head.start.minorVersion = Math.min(minor, 1);
-        head.start.majorVersion = minor == SECOND_VERSION ? 2 : 1;
+        head.start.majorVersion = minor == VERSION_2_0 ? 2 : 1;
         return parseLineEnd(head, bytes, at + VERSION_BYTES, end, exact && minor <= 1);
     }
 
-    /** Returns the minor version, {@link #SECOND_VERSION}, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
+    /** Returns the minor version, {@link #VERSION_2_0}, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
     private int parseVersion(byte[] bytes, int at, int end) {
         if (at + VERSION_BYTES >= end) {
-            boolean lineEnded = Octets.indexOf(bytes, at, end, '\n') >= 0;
+            boolean lineEnded = HttpChars.indexOf(bytes, at, end, '\n') >= 0;
             return lineEnded ? parser.fail(Violation.VERSION_INVALID) : MORE;
         }
         int major = (int) INT_LE.get(bytes, at + 4) & LOW_THREE_BYTES;
@@ -155,9 +155,9 @@ final class StartLineParser {
                 return minor;
             }
             if (major == SLASH_TWO_DOT && minor == 0 && parser.isBehindHttp2()) {
-                return SECOND_VERSION;
+                return VERSION_2_0;
             }
-            if (bytes[at + 4] == '/' && Octets.isDigit(bytes[at + 5]) && bytes[at + 6] == '.') {
+            if (bytes[at + 4] == '/' && HttpChars.isDigit(bytes[at + 5]) && bytes[at + 6] == '.') {
                 return parser.fail(
                         bytes[at + 5] == '2'
                                 ? Violation.HTTP2_PREFACE
@@ -246,12 +246,12 @@ final class StartLineParser {
     }
 
     private int parseReason(HttpHead head, byte[] bytes, int from, int end, boolean exact) {
-        int at = Octets.findControl(bytes, from, end);
+        int at = HttpChars.findControl(bytes, from, end);
         while (at < end && bytes[at] != '\r' && bytes[at] != '\n') {
             if (bytes[at] == 0 || parser.refuses(Violation.REASON_CONTROL_CHARACTER, head)) {
                 return parser.fail(Violation.REASON_CONTROL_CHARACTER);
             }
-            at = Octets.findControl(bytes, at + 1, end);
+            at = HttpChars.findControl(bytes, at + 1, end);
         }
         head.start.reasonOffset = from;
         head.start.reasonLength = at - from;

@@ -33,7 +33,7 @@ final class TargetForm {
     }
 
     private static boolean locateAbsolute(StartLine line, byte[] bytes, int pathEnd) {
-        int colon = Octets.indexOf(bytes, line.targetOffset, pathEnd, ':');
+        int colon = HttpChars.indexOf(bytes, line.targetOffset, pathEnd, ':');
         if (colon < 0
                 || colon + 3 > pathEnd
                 || bytes[colon + 1] != '/'
@@ -42,7 +42,7 @@ final class TargetForm {
             return false;
         }
         int authority = colon + 3;
-        int slash = Octets.indexOf(bytes, authority, pathEnd, '/');
+        int slash = HttpChars.indexOf(bytes, authority, pathEnd, '/');
         int authorityEnd = slash < 0 ? pathEnd : slash;
         line.authorityOffset = authority;
         line.authorityLength = authorityEnd - authority;
@@ -53,12 +53,12 @@ final class TargetForm {
 
     /** RFC 3986 section 3.1. */
     private static boolean isScheme(byte[] bytes, int from, int end) {
-        if (from == end || !Octets.isLetter(bytes[from])) {
+        if (from == end || !HttpChars.isLetter(bytes[from])) {
             return false;
         }
         for (int i = from + 1; i < end; i++) {
             byte b = bytes[i];
-            if (!Octets.isLetter(b) && !Octets.isDigit(b) && b != '+' && b != '-' && b != '.') {
+            if (!HttpChars.isLetter(b) && !HttpChars.isDigit(b) && b != '+' && b != '-' && b != '.') {
                 return false;
             }
         }
@@ -78,7 +78,7 @@ final class TargetForm {
     /** Returns the index of the port's colon in {@code host[:port]}, or {@code end} if there is none. */
     static int portColon(byte[] bytes, int from, int end) {
         int i = end;
-        while (i > from && Octets.isDigit(bytes[i - 1])) {
+        while (i > from && HttpChars.isDigit(bytes[i - 1])) {
             i--;
         }
         return i > from && bytes[i - 1] == ':' ? i - 1 : end;
@@ -95,7 +95,7 @@ final class TargetForm {
         }
         for (int i = from; i < hostEnd; i++) {
             byte b = bytes[i];
-            if (!Octets.AUTHORITY[b & 0xff] || b == ':' || b == '[' || b == ']') {
+            if (!HttpChars.AUTHORITY[b & 0xff] || b == ':' || b == '[' || b == ']') {
                 return false;
             }
         }
@@ -108,7 +108,7 @@ final class TargetForm {
         }
         for (int i = from + 1; i < end - 1; i++) {
             byte b = bytes[i];
-            if (!Octets.AUTHORITY[b & 0xff] || b == '[' || b == ']') {
+            if (!HttpChars.AUTHORITY[b & 0xff] || b == '[' || b == ']') {
                 return false;
             }
         }
@@ -149,7 +149,7 @@ final class TargetForm {
             return false;
         }
         for (int i = 0; i < nameEnd - from; i++) {
-            if (Octets.LOWER[bytes[from + i] & 0xff] != Octets.LOWER[bytes[hostFrom + i] & 0xff]) {
+            if (HttpChars.LOWER[bytes[from + i] & 0xff] != HttpChars.LOWER[bytes[hostFrom + i] & 0xff]) {
                 return false;
             }
         }

@@ -31,7 +31,7 @@ public final class Upgrades {
     }
 
     /** Removes {@code h2c} from the protocols that a request offers. Returns false if none remains. */
-    public static boolean withholdH2c(HttpHead request) {
+    public static boolean removeH2c(HttpHead request) {
         if (isH2c(request)) {
             List<String> others =
                     ListValue.of(request, FieldName.UPGRADE).stream()
@@ -51,7 +51,7 @@ public final class Upgrades {
     }
 
     /** Returns whether a 101 response validly accepts this request's upgrade. */
-    public static boolean isAgreed(HttpHead request, HttpHead response) {
+    public static boolean isAccepted(HttpHead request, HttpHead response) {
         if (isH2c(response)) {
             return false;
         }

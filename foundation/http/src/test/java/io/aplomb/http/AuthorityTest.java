@@ -18,7 +18,7 @@ class AuthorityTest {
         "https://:443, :, https://, ''",
         "http://:/a/b, :, http://:/a/b, :",
     })
-    void port_thatIsImplied_isDroppedUnlessAPathWouldStandForTheHost(
+    void port_default_isRemovedUnlessThePathCouldBeReadAsTheHost(
             String target, String host, String normalTarget, String normalHost) {
         String request = "GET " + target + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
         HeadParser.ofRequests(HeadLimits.DEFAULT, Compliance.STRICT)

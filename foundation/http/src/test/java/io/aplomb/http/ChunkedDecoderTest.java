@@ -19,7 +19,7 @@ class ChunkedDecoderTest {
 
     @Test
     void scan_wholeBody_stopsAfterIt() {
-        decoder.begin(Compliance.STRICT);
+        decoder.start(Compliance.STRICT);
         String body = "5;x=\"y\"\r\nhello\r\n1\r\n!\r\n0\r\nTrailer: v\r\n\r\n";
 
         int count = decoder.scan(bytes(body + "GET / HTTP/1.1\r\n"));
@@ -31,7 +31,7 @@ class ChunkedDecoderTest {
 
     /** Decodes a random body, split at random offsets, and compares it with the original payload. */
     @Test
-    void randomBody_inRandomPieces_givesItsPayload() {
+    void randomBody_inRandomPieces_decodesToItsPayload() {
         for (int seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
             StringBuilder payload = new StringBuilder();
@@ -68,7 +68,7 @@ class ChunkedDecoderTest {
     }
 
     private String decodeInPieces(String body, Random random) {
-        decoder.begin(Compliance.STRICT);
+        decoder.start(Compliance.STRICT);
         StringBuilder payload = new StringBuilder();
         ByteBuf in = Unpooled.buffer();
         int at = 0;
@@ -86,7 +86,7 @@ class ChunkedDecoderTest {
     }
 
     private int scanInPieces(String stream, Random random) {
-        decoder.begin(Compliance.STRICT);
+        decoder.start(Compliance.STRICT);
         ByteBuf in = Unpooled.buffer();
         int at = 0;
         int taken = 0;

@@ -2,7 +2,7 @@ package io.aplomb.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,8 @@ class CompliancePageTest {
             """;
 
     @Test
-    void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/reference/http-compliance.md");
+    void page_committed_matchesTheViolationTable() throws IOException {
+        Path page = ProjectDirectory.root().resolve("docs/reference/http-compliance.md");
         String generated = render();
         if (Boolean.parseBoolean(System.getenv("APLOMB_GOLDEN_RECORD"))) {
             Files.writeString(page, generated);
@@ -43,7 +43,7 @@ class CompliancePageTest {
         StringBuilder out = new StringBuilder(INTRODUCTION);
         for (Violation row : Violation.values()) {
             String where =
-                    switch (row.where()) {
+                    switch (row.scope()) {
                         case REQUEST -> "request";
                         case RESPONSE -> "response";
                         case BOTH -> "both";
@@ -61,7 +61,7 @@ class CompliancePageTest {
                                     " | ",
                                     row.name(),
                                     where,
-                                    row.sentence(),
+                                    row.description(),
                                     row.section(),
                                     treatment))
                     .append(" |\n");

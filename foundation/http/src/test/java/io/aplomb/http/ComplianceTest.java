@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that every {@link Violation} has sample messages, and that each mode treats them as specified. */
 class ComplianceTest {
     /** Longer messages are split only at selected offsets. */
-    private static final int CUT_EVERYWHERE_BYTES = 200;
+    private static final int SPLIT_EVERYWHERE_BYTES = 200;
 
     /** Result of parsing a message: the rejection, or the tolerated violations. */
     private record Outcome(@Nullable Violation refusal, long tolerated, String encoded) {}
@@ -64,7 +64,7 @@ class ComplianceTest {
 
     private static Outcome readBody(Compliance mode, String message, int cut) {
         ChunkedDecoder decoder = new ChunkedDecoder();
-        decoder.begin(mode);
+        decoder.start(mode);
         ByteBuf in = bytes(message.substring(0, cut));
         int count = decoder.scan(in);
         if (count >= 0 && !decoder.isFinished()) {
@@ -78,7 +78,7 @@ class ComplianceTest {
 
     @ParameterizedTest
     @MethodSource("violations")
-    void message_violatingARow_isTreatedAsTheRowSays(Row row) {
+    void message_withAViolation_isTreatedAsSpecified(Row row) {
         Violation expected = Violation.valueOf(row.first());
         for (Compliance mode : Compliance.values()) {
             if (row.second().endsWith("/relaxed") && mode == Compliance.STRICT) {
@@ -98,9 +98,9 @@ class ComplianceTest {
 
     @ParameterizedTest
     @MethodSource("violations")
-    void message_cutAnywhere_isTreatedTheSame(Row row) {
+    void message_splitAnywhere_isTreatedTheSame(Row row) {
         for (Compliance mode : Compliance.values()) {
-            assertSameAtEveryCut(row.second(), mode, row.message());
+            assertSameAtEverySplit(row.second(), mode, row.message());
         }
     }
 
@@ -110,7 +110,7 @@ class ComplianceTest {
         if (row.second().startsWith("body") || row.second().endsWith("/relaxed")) {
             return;
         }
-        HeadLimits limits = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
+        HeadLimits limits = HeadLimits.DEFAULT.withDialect(Dialect.HAPROXY);
         HeadParser parser =
                 row.second().equals("request")
                         ? HeadParser.ofRequests(limits, Compliance.STRICT)
@@ -124,9 +124,9 @@ class ComplianceTest {
         assertThat(parser.parse(bytes(row.message()), new HttpHead(limits))).isEqualTo(expected);
     }
 
-    private static void assertSameAtEveryCut(String kind, Compliance mode, String message) {
+    private static void assertSameAtEverySplit(String kind, Compliance mode, String message) {
         Outcome whole = read(kind, mode, message, message.length());
-        int step = 1 + message.length() / CUT_EVERYWHERE_BYTES;
+        int step = 1 + message.length() / SPLIT_EVERYWHERE_BYTES;
         for (int cut = 0; cut < message.length(); cut += step) {
             assertThat(read(kind, mode, message, cut))
                     .as("%s cut at %d", mode, cut)
@@ -172,7 +172,7 @@ class ComplianceTest {
                 read(row.first(), Compliance.STRICT, first.encoded(), first.encoded().length());
 
         assertThat(again).isEqualTo(first);
-        assertSameAtEveryCut(row.first(), Compliance.STRICT, row.message());
+        assertSameAtEverySplit(row.first(), Compliance.STRICT, row.message());
     }
 
     /** A message that relaxed mode tolerates is forwarded in a form that strict mode accepts or rejects by name. */

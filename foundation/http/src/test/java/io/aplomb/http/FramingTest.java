@@ -40,7 +40,7 @@ class FramingTest {
     @Test
     void body_withLength_endsAfterIt() {
         BodyReader body = new BodyReader();
-        body.begin(BodyKind.LENGTH, 7, Compliance.STRICT);
+        body.start(BodyKind.LENGTH, 7, Compliance.STRICT);
 
         assertThat(body.scan(bytes("hello"))).isEqualTo(5);
         assertThat(body.remainingBytes()).isEqualTo(2);
@@ -54,7 +54,7 @@ class FramingTest {
     @Test
     void body_untilClose_neverFinishesByItself() {
         BodyReader body = new BodyReader();
-        body.begin(BodyKind.UNTIL_CLOSE, -1, Compliance.STRICT);
+        body.start(BodyKind.UNTIL_CLOSE, -1, Compliance.STRICT);
 
         assertThat(body.scan(bytes("hello"))).isEqualTo(5);
         assertThat(body.isFinished()).isFalse();
@@ -65,7 +65,7 @@ class FramingTest {
     @Test
     void body_chunked_truncatedIsNotComplete() {
         BodyReader body = new BodyReader();
-        body.begin(BodyKind.CHUNKED, -1, Compliance.STRICT);
+        body.start(BodyKind.CHUNKED, -1, Compliance.STRICT);
 
         assertThat(body.scan(bytes("5\r\nhello\r\n0\r\n"))).isEqualTo(13);
         assertThat(body.isCompleteAtClose()).isFalse();
@@ -83,7 +83,7 @@ class FramingTest {
         "599, Server Error",
         "700, Other",
     })
-    void status_hasThePhraseHaproxyGives(int status, String phrase) {
+    void status_hasHaproxysReasonPhrase(int status, String phrase) {
         assertThat(StatusText.of(status)).isEqualTo(phrase);
     }
 
@@ -92,9 +92,9 @@ class FramingTest {
     }
 
     @Test
-    void lookAhead_chunksInPieces_areGivenOutOnceAndWhole() {
+    void lookAhead_chunksInPieces_areReturnedOnceAndCompletely() {
         BodyReader body = new BodyReader();
-        body.begin(BodyKind.CHUNKED, 0, Compliance.STRICT);
+        body.start(BodyKind.CHUNKED, 0, Compliance.STRICT);
         ByteBuf in = Unpooled.buffer().writeBytes("2\r\na".getBytes(StandardCharsets.US_ASCII));
         assertThat(body.lookAhead(in)).isTrue();
         in.writeBytes("b\r\n0\r\n\r\nGET".getBytes(StandardCharsets.US_ASCII));

@@ -25,29 +25,29 @@ final class HeadInvariants {
         return request ? HeadParser.ofRequests(limits, mode) : HeadParser.ofResponses(limits, mode);
     }
 
-    void check(byte[] message, int cut) {
+    void check(byte[] message, int splitAt) {
         ByteBuf in = Unpooled.wrappedBuffer(message);
         HeadParser parser = parser(HeadLimits.DEFAULT);
         Result result = parser.parse(in, head);
         assertThat(parser.violation() == null).isEqualTo(result != Result.ERROR);
-        checkCut(message, cut, parser, result, in.readerIndex());
+        checkSplit(message, splitAt, parser, result, in.readerIndex());
         if (result == Result.COMPLETE) {
             checkContent();
             checkReread();
-            checkBody(Arrays.copyOfRange(message, in.readerIndex(), message.length), cut);
+            checkBody(Arrays.copyOfRange(message, in.readerIndex(), message.length), splitAt);
         } else {
             assertThat(in.readerIndex()).isZero();
         }
     }
 
-    private void checkCut(byte[] message, int cut, HeadParser whole, Result result, int consumed) {
+    private void checkSplit(byte[] message, int splitAt, HeadParser whole, Result result, int consumed) {
         HeadParser parser = parser(HeadLimits.DEFAULT);
         HttpHead other = new HttpHead();
         ByteBuf in = Unpooled.buffer();
-        in.writeBytes(message, 0, cut);
+        in.writeBytes(message, 0, splitAt);
         Result second = parser.parse(in, other);
         if (second == Result.NEED_MORE) {
-            in.writeBytes(message, cut, message.length - cut);
+            in.writeBytes(message, splitAt, message.length - splitAt);
             second = parser.parse(in, other);
         }
         if (second == Result.NEED_MORE && result == Result.ERROR) {
@@ -72,7 +72,7 @@ final class HeadInvariants {
         assertThat(head.fieldCount()).isLessThanOrEqualTo(HeadLimits.DEFAULT.maxFields());
         for (int i = 0; i < head.fieldCount(); i++) {
             String value = head.value(i);
-            assertThat(Octets.isFieldContent(value)).isTrue();
+            assertThat(HttpChars.isFieldContent(value)).isTrue();
             assertThat(value).doesNotMatch("(?s)[ \\t].*|.*[ \\t]");
             assertThat(mode == Compliance.RELAXED || FieldName.isValid(head.name(i))).isTrue();
         }
@@ -107,16 +107,16 @@ final class HeadInvariants {
         assertThat(repaired).isZero();
     }
 
-    private void checkBody(byte[] body, int cut) {
+    private void checkBody(byte[] body, int splitAt) {
         BodyKind kind =
                 request ? Framing.ofRequest(head) : Framing.ofResponse(head, HttpMethod.GET);
         BodyReader whole = new BodyReader();
-        whole.begin(kind, head.contentLength(), mode);
+        whole.start(kind, head.contentLength(), mode);
         int count = whole.scan(Unpooled.wrappedBuffer(body));
         assertThat(count).isLessThanOrEqualTo(body.length);
         BodyReader pieces = new BodyReader();
-        pieces.begin(kind, head.contentLength(), mode);
-        int first = Math.min(cut, body.length);
+        pieces.start(kind, head.contentLength(), mode);
+        int first = Math.min(splitAt, body.length);
         int taken = pieces.scan(Unpooled.wrappedBuffer(body, 0, first));
         if (taken == first) {
             int rest = pieces.scan(Unpooled.wrappedBuffer(body, first, body.length - first));

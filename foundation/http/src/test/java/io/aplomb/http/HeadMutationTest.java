@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 class HeadMutationTest {
     private static final int ROUNDS = 20_000;
     private static final int MAX_MESSAGE_BYTES = 400;
-    private static final byte[] SPOILERS =
+    private static final byte[] MUTATIONS =
             "\r\n\t \0:,;?#@*/[]0159aAhH\u007f\u00e9".getBytes(StandardCharsets.ISO_8859_1);
 
     @Test
-    void message_spoiltAtRandom_keepsTheInvariants() {
+    void message_randomlyMutated_keepsTheInvariants() {
         List<byte[]> messages = messages();
         for (int seed = 0; seed < ROUNDS; seed++) {
             Random random = new Random(seed);
             byte[] message = messages.get(random.nextInt(messages.size())).clone();
             for (int i = random.nextInt(4); i > 0; i--) {
-                message = spoil(random, message);
+                message = mutate(random, message);
             }
             Compliance mode = random.nextBoolean() ? Compliance.STRICT : Compliance.RELAXED;
             boolean request = random.nextInt(10) > 0 != startsLikeResponse(message);
@@ -56,12 +56,12 @@ class HeadMutationTest {
         return message.length > 4 && message[0] == 'H' && message[4] == '/';
     }
 
-    private static byte[] spoil(Random random, byte[] message) {
+    private static byte[] mutate(Random random, byte[] message) {
         if (message.length == 0) {
             return message;
         }
         int at = random.nextInt(message.length);
-        byte spoiler = SPOILERS[random.nextInt(SPOILERS.length)];
+        byte spoiler = MUTATIONS[random.nextInt(MUTATIONS.length)];
         return switch (random.nextInt(4)) {
             case 0 -> {
                 byte[] changed = message.clone();

@@ -55,15 +55,15 @@ final class HeadParserBenchmark {
         }
     }
 
-    private void measure(String name, HeadParser parser, String message, boolean passOn) {
+    private void measure(String name, HeadParser parser, String message, boolean forward) {
         in.clear().writeCharSequence(message, StandardCharsets.ISO_8859_1);
-        long checksum = run(parser, WARM_UP, passOn);
+        long checksum = run(parser, WARM_UP, forward);
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         long bytesBefore = threads.getCurrentThreadAllocatedBytes();
         long bestNs = Long.MAX_VALUE;
         for (int i = 0; i < BURSTS; i++) {
             long startNs = threads.getCurrentThreadCpuTime();
-            checksum += run(parser, BURST_RUNS, passOn);
+            checksum += run(parser, BURST_RUNS, forward);
             bestNs = Math.min(bestNs, threads.getCurrentThreadCpuTime() - startNs);
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - bytesBefore;
@@ -72,7 +72,7 @@ final class HeadParserBenchmark {
                 name, (double) bestNs / BURST_RUNS, (double) bytes / BURSTS / BURST_RUNS, checksum);
     }
 
-    private long run(HeadParser parser, int rounds, boolean passOn) {
+    private long run(HeadParser parser, int rounds, boolean forward) {
         long sum = 0;
         for (int i = 0; i < rounds; i++) {
             in.readerIndex(0);
@@ -80,7 +80,7 @@ final class HeadParserBenchmark {
                 throw new AssertionError(parser.violation());
             }
             sum += head.fieldCount();
-            if (passOn) {
+            if (forward) {
                 head.remove(FieldName.CONNECTION);
                 head.add(FieldName.X_FORWARDED_FOR, "192.0.2.1");
                 head.encodeTo(out.clear());

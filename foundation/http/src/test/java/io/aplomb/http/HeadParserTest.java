@@ -42,7 +42,7 @@ class HeadParserTest {
     }
 
     @Test
-    void request_complete_isTakenApart() {
+    void request_complete_isParsed() {
         ByteBuf in = bytes(BROWSER_REQUEST + "body");
 
         assertThat(requests().parse(in, head)).isEqualTo(Result.COMPLETE);
@@ -108,7 +108,7 @@ class HeadParserTest {
     }
 
     @Test
-    void response_complete_isTakenApart() {
+    void response_complete_isParsed() {
         HeadParser parser = HeadParser.ofResponses(HeadLimits.DEFAULT, Compliance.STRICT);
         ByteBuf in =
                 bytes("HTTP/1.1 404 Not Found\r\nContent-Length: 9\r\nServer: x\r\n\r\nnot found");

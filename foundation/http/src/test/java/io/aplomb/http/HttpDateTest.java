@@ -27,7 +27,7 @@ class HttpDateTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "0", "Sun, 32 Nov 1994 08:49:37 GMT", "Mon, 06 Nov 1994 08:49:37 GMT"})
-    void text_thatIsNoDate_isEmpty(String text) {
+    void text_notADate_parsesToEmpty(String text) {
         assertThat(HttpDate.parse(text, EXAMPLE_SECOND)).isEmpty();
     }
 

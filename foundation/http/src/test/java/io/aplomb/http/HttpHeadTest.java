@@ -69,7 +69,7 @@ class HttpHeadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a\r\nEvil: 1", "a\n", "a\r", "a\0", "\u20ac"})
-    void edit_withTextThatBreaksOut_isRefused(String text) {
+    void edit_withInjectedControlCharacters_isRefused(String text) {
         received("GET / HTTP/1.1\r\nHost: a\r\nX-Test: 1\r\n\r\n");
         String before = encoded();
 
@@ -117,7 +117,7 @@ class HttpHeadTest {
     }
 
     @Test
-    void query_madeEmpty_keepsItsMark() {
+    void query_madeEmpty_keepsTheQuestionMark() {
         received("GET /a?b HTTP/1.1\r\nHost: a\r\n\r\n");
 
         assertThat(head.setQuery("")).isTrue();
@@ -151,7 +151,7 @@ class HttpHeadTest {
     }
 
     @Test
-    void ownMessages_areEncoded() {
+    void localMessages_areEncoded() {
         head.startRequest("OPTIONS", "/", 0);
         assertThat(encoded()).isEqualTo("OPTIONS / HTTP/1.0\r\n\r\n");
 
@@ -163,7 +163,7 @@ class HttpHeadTest {
     }
 
     @Test
-    void facts_ofConnectionFields_areGathered() {
+    void flags_ofConnectionFields_areRecorded() {
         received(
                 "POST /ws HTTP/1.1\r\nHost: a\r\nConnection: keep-alive , Upgrade,x-hop\r\n"
                         + "Upgrade: websocket\r\nExpect: 100-Continue\r\nContent-Length: 3\r\n\r\n");
@@ -232,7 +232,7 @@ class HttpHeadTest {
     }
 
     @Test
-    void replacements_withoutEnd_stayBounded() {
+    void replacements_repeatedIndefinitely_stayBounded() {
         received("GET / HTTP/1.1\r\nHost: a\r\nX-Test: 1\r\n\r\n");
         int done = 0;
         while (done < 1_000_000 && head.setValueAt(1, "0123456789")) {

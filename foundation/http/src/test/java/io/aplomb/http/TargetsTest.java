@@ -16,7 +16,7 @@ class TargetsTest {
         "*,                   '',    '',       *,    ''",
         "'',                  '',    '',       '',   ''",
     })
-    void parts_ofTarget_joinToItAgain(
+    void parts_ofTarget_reassembleToTheTarget(
             String target, String scheme, String authority, String path, String query) {
         UriParts parts = UriParts.parse(target);
 

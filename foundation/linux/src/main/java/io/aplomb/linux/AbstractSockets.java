@@ -35,30 +35,30 @@ public final class AbstractSockets {
 
     /** Returns a new non-blocking, close-on-exec socket that listens on the name. */
     public static int listen(String name, int backlog) throws SystemCallException {
-        int fd = opened("bind", BIND, name);
+        int fd = openSocket("bind", BIND, name);
         try {
             Descriptors.listen(fd, backlog);
             return fd;
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             Descriptors.close(fd);
-            throw refused;
+            throw e;
         }
     }
 
     /** Returns a new non-blocking, close-on-exec socket connected to the name. Does not block, because a unix socket connects or fails immediately. @throws SystemCallException with EAGAIN if the listener's backlog is full */
     public static int connect(String name) throws SystemCallException {
-        return opened("connect", CONNECT, name);
+        return openSocket("connect", CONNECT, name);
     }
 
-    private static int opened(String function, MethodHandle handle, String name)
+    private static int openSocket(String function, MethodHandle handle, String name)
             throws SystemCallException {
         int fd = socket();
         try {
             call(function, handle, fd, name);
             return fd;
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             Descriptors.close(fd);
-            throw refused;
+            throw e;
         }
     }
 
@@ -67,8 +67,8 @@ public final class AbstractSockets {
             MemorySegment state = callState(arena);
             int type = SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
             return check("socket", (int) SOCKET.invokeExact(state, AF_UNIX, type, 0), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -80,16 +80,16 @@ public final class AbstractSockets {
             MemorySegment state = callState(arena);
             MemorySegment address = arena.allocate(SOCKADDR_BYTES, JAVA_SHORT.byteAlignment());
             address.set(JAVA_SHORT, 0, (short) AF_UNIX);
-            byte[] octets = name.getBytes(StandardCharsets.UTF_8);
-            int count = Math.min(octets.length, SOCKADDR_BYTES - NAME_OFFSET);
-            MemorySegment.copy(octets, 0, address, JAVA_BYTE, NAME_OFFSET, count);
+            byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+            int count = Math.min(bytes.length, SOCKADDR_BYTES - NAME_OFFSET);
+            MemorySegment.copy(bytes, 0, address, JAVA_BYTE, NAME_OFFSET, count);
             int _ =
                     check(
                             function,
                             (int) handle.invokeExact(state, fd, address, SOCKADDR_BYTES),
                             state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

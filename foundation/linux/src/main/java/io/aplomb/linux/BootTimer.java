@@ -27,7 +27,7 @@ public final class BootTimer implements Closeable {
             Libc.intFunction("timerfd_settime", JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
 
     private final int fd;
-    private long setNs = Long.MAX_VALUE;
+    private long deadlineNs = Long.MAX_VALUE;
 
     private BootTimer(int fd) {
         this.fd = fd;
@@ -66,10 +66,10 @@ public final class BootTimer implements Closeable {
 
     /** Arms the timer, replacing the previous deadline. @param atNs deadline on the {@link #nowNs} clock; a past deadline expires immediately and {@link Long#MAX_VALUE} disarms the timer */
     public void set(long atNs) throws SystemCallException {
-        if (atNs == setNs) {
+        if (atNs == deadlineNs) {
             return;
         }
-        setNs = atNs;
+        deadlineNs = atNs;
         // A value of zero would disarm the timer, so the earliest deadline is 1 ns after boot.
         long due = atNs == Long.MAX_VALUE ? 0 : Math.max(1, atNs);
         int _ =
@@ -91,7 +91,7 @@ public final class BootTimer implements Closeable {
 
     /** Consumes the expiration and leaves the timer disarmed. */
     public void acknowledge() throws SystemCallException {
-        setNs = Long.MAX_VALUE;
+        deadlineNs = Long.MAX_VALUE;
         byte[] _ = Descriptors.read(fd, EXPIRATIONS_BYTES);
     }
 
@@ -99,7 +99,7 @@ public final class BootTimer implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

@@ -39,7 +39,7 @@ public final class ChildProcess implements Closeable {
     private static final int STRUCTURE_BYTES = 1024;
 
     private static final int SIGSET_BYTES = 128;
-    private static final int FIRST_OTHER = 3;
+    private static final int FIRST_NON_STANDARD_FD = 3;
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY_CREAT_APPEND = 0x1 | 0x40 | 0x400;
     private static final int LOG_MODE = 0640;
@@ -106,13 +106,13 @@ public final class ChildProcess implements Closeable {
     }
 
     /** Termination status of the process. */
-    public sealed interface End {
+    public sealed interface Termination {
 
         /** Normal exit with a status code. */
-        record Exited(int status) implements End {}
+        record Exited(int status) implements Termination {}
 
         /** Termination by a signal. */
-        record Signalled(int signal) implements End {}
+        record Signalled(int signal) implements Termination {}
     }
 
     /** Starts the program with an empty standard input, and returns after the exec. @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others */
@@ -125,18 +125,18 @@ public final class ChildProcess implements Closeable {
         Descriptors.Pipe error;
         try {
             error = Descriptors.pipe();
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             closeAll(output.readFd(), output.writeFd());
-            throw refused;
+            throw e;
         }
         try {
             Descriptors.makeNonBlocking(output.readFd());
             Descriptors.makeNonBlocking(error.readFd());
             int pid = spawn(command, output.writeFd(), error.writeFd());
             return new ChildProcess(ProcessDescriptor.open(pid), output.readFd(), error.readFd());
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             closeAll(output.readFd(), error.readFd());
-            throw refused;
+            throw e;
         } finally {
             closeAll(output.writeFd(), error.writeFd());
         }
@@ -144,18 +144,18 @@ public final class ChildProcess implements Closeable {
 
     private static int spawn(Command command, int outputFd, int errorFd)
             throws SystemCallException {
-        return Children.start(() -> begin(command, outputFd, errorFd));
+        return Children.start(() -> spawnWithFileActions(command, outputFd, errorFd));
     }
 
-    private static int begin(Command command, int outputFd, int errorFd)
+    private static int spawnWithFileActions(Command command, int outputFd, int errorFd)
             throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             MemorySegment actions = arena.allocate(STRUCTURE_BYTES, 16);
             int _ = (int) ACTIONS_INIT.invokeExact(state, actions);
             try {
-                MemorySegment nothing = arena.allocateFrom("/dev/null");
-                int _ = (int) ACTIONS_OPEN.invokeExact(state, actions, 0, nothing, O_RDONLY, 0);
+                MemorySegment devNull = arena.allocateFrom("/dev/null");
+                int _ = (int) ACTIONS_OPEN.invokeExact(state, actions, 0, devNull, O_RDONLY, 0);
                 String log = command.logFile();
                 if (log == null) {
                     int _ = (int) ACTIONS_DUP2.invokeExact(state, actions, outputFd, 1);
@@ -176,14 +176,14 @@ public final class ChildProcess implements Closeable {
                 int _ = (int) ACTIONS_CHDIR.invokeExact(state, actions, directory);
                 if (ACTIONS_CLOSE_FROM.isPresent()) {
                     MethodHandle closeFrom = ACTIONS_CLOSE_FROM.get();
-                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_OTHER);
+                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_NON_STANDARD_FD);
                 }
                 return spawn(arena, actions, command);
             } finally {
                 int _ = (int) ACTIONS_DESTROY.invokeExact(state, actions);
             }
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -258,19 +258,19 @@ public final class ChildProcess implements Closeable {
     }
 
     /** Reaps the child and returns its termination status, or empty if it is still running. */
-    public synchronized Optional<End> reap() throws SystemCallException {
+    public synchronized Optional<Termination> reap() throws SystemCallException {
         OptionalInt status = Children.reap(pid());
         if (status.isEmpty()) {
             return Optional.empty();
         }
         reaped = true;
-        return Optional.of(end(status.getAsInt()));
+        return Optional.of(decodeStatus(status.getAsInt()));
     }
 
     /** Decodes a status like the macros of wait(2). */
-    private static End end(int status) {
+    private static Termination decodeStatus(int status) {
         int signal = status & 0x7f;
-        return signal == 0 ? new End.Exited(status >> 8 & 0xff) : new End.Signalled(signal);
+        return signal == 0 ? new Termination.Exited(status >> 8 & 0xff) : new Termination.Signalled(signal);
     }
 
     /** Closes the descriptors. Does not stop a running child; the caller should have reaped it. */

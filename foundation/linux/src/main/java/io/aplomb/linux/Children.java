@@ -31,43 +31,43 @@ public final class Children {
     private static final MethodHandle WAITPID = intFunction("waitpid", JAVA_INT, ADDRESS, JAVA_INT);
 
     /** PIDs of the children that this package started and has not reaped. */
-    private static final Set<Integer> OWN = ConcurrentHashMap.newKeySet();
+    private static final Set<Integer> OWNED_PIDS = ConcurrentHashMap.newKeySet();
 
     /** The read lock covers starting a child and registering its PID. The write lock covers listing and removing PIDs. */
-    private static final ReadWriteLock NUMBERS = new ReentrantReadWriteLock();
+    private static final ReadWriteLock PID_LOCK = new ReentrantReadWriteLock();
 
     private Children() {}
 
     /** Action that starts a process and returns its PID. */
-    interface Start {
+    interface Spawner {
         int start() throws SystemCallException;
     }
 
     /** Starts a child and registers it until it is reaped. */
-    static int start(Start start) throws SystemCallException {
-        NUMBERS.readLock().lock();
+    static int start(Spawner start) throws SystemCallException {
+        PID_LOCK.readLock().lock();
         try {
             int pid = start.start();
-            OWN.add(pid);
+            OWNED_PIDS.add(pid);
             return pid;
         } finally {
-            NUMBERS.readLock().unlock();
+            PID_LOCK.readLock().unlock();
         }
     }
 
     /** Returns the PIDs of the children that this package started and has not reaped. Other code must not reap them, because their owners would lose the exit status. */
-    public static Set<Integer> own() {
-        NUMBERS.writeLock().lock();
+    public static Set<Integer> ownedPids() {
+        PID_LOCK.writeLock().lock();
         try {
-            return Set.copyOf(OWN);
+            return Set.copyOf(OWNED_PIDS);
         } finally {
-            NUMBERS.writeLock().unlock();
+            PID_LOCK.writeLock().unlock();
         }
     }
 
     /** Reaps a child that has exited, whether registered or not (waitpid(2)). @return the wait status, or empty if the child is still running @throws SystemCallException with ECHILD if the PID is not a child of this process */
     static OptionalInt reap(int pid) throws SystemCallException {
-        NUMBERS.writeLock().lock();
+        PID_LOCK.writeLock().lock();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment status = arena.allocate(JAVA_INT);
             int found =
@@ -77,31 +77,31 @@ public final class Children {
             if (found == 0) {
                 return OptionalInt.empty();
             }
-            OWN.remove(pid);
+            OWNED_PIDS.remove(pid);
             return OptionalInt.of(status.get(JAVA_INT, 0));
         } finally {
-            NUMBERS.writeLock().unlock();
+            PID_LOCK.writeLock().unlock();
         }
     }
 
     /** Blocks until the child exits, without reaping it (waitid(2)). */
-    static void awaitEnd(int pid) throws SystemCallException {
+    static void awaitExit(int pid) throws SystemCallException {
         int _ = await(P_PID, pid);
     }
 
     /** Blocks until there is a child that has exited and has not been reaped (waitid(2)). The wait cannot be interrupted. @return the child's PID, or empty if this process has no children */
-    public static OptionalInt awaitEndOfAny() throws SystemCallException {
+    public static OptionalInt awaitAnyExit() throws SystemCallException {
         try {
             return OptionalInt.of(await(P_ALL, 0));
-        } catch (SystemCallException refused) {
-            if (refused.errno() == ECHILD) {
+        } catch (SystemCallException e) {
+            if (e.errno() == ECHILD) {
                 return OptionalInt.empty();
             }
-            throw refused;
+            throw e;
         }
     }
 
-    private static int await(int whom, int pid) throws SystemCallException {
+    private static int await(int idType, int pid) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment info = arena.allocate(SIGINFO_BYTES, Long.BYTES);
             int _ =
@@ -110,7 +110,7 @@ public final class Children {
                             (_, state) ->
                                     (int)
                                             WAITID.invokeExact(
-                                                    state, whom, pid, info, WEXITED | WNOWAIT));
+                                                    state, idType, pid, info, WEXITED | WNOWAIT));
             return info.get(JAVA_INT, SIGINFO_PID);
         }
     }

@@ -87,8 +87,8 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             return check("dup", (int) DUP.invokeExact(state, fd), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -104,8 +104,8 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             int _ = check("dup2", (int) DUP2.invokeExact(state, fd, target), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -116,8 +116,8 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             int _ = check("close", (int) CLOSE.invokeExact(state, fd), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -169,7 +169,7 @@ public final class Descriptors {
         try {
             int _ = fcntl(fd, F_GETFD, 0);
             return true;
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             return false;
         }
     }
@@ -201,8 +201,8 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             int _ = check("listen", (int) LISTEN.invokeExact(state, fd, backlog), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -218,7 +218,7 @@ public final class Descriptors {
         try {
             int _ = socketOption(fd, SO_TYPE);
             return true;
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             return false;
         }
     }
@@ -246,8 +246,8 @@ public final class Descriptors {
                             (int) GETSOCKNAME.invokeExact(state, fd, address, length),
                             state);
             return address.toArray(JAVA_BYTE);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -260,8 +260,8 @@ public final class Descriptors {
             MemorySegment ends = arena.allocate(JAVA_INT, 2);
             int _ = check("pipe2", (int) PIPE2.invokeExact(state, ends, O_CLOEXEC), state);
             return new Pipe(ends.getAtIndex(JAVA_INT, 0), ends.getAtIndex(JAVA_INT, 1));
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -291,8 +291,8 @@ public final class Descriptors {
                 throw new SystemCallException("read", errno(state));
             }
             return buffer.asSlice(0, count).toArray(JAVA_BYTE);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -311,8 +311,8 @@ public final class Descriptors {
                     throw new SystemCallException("write", errno(state));
                 }
             }
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -333,8 +333,8 @@ public final class Descriptors {
                 throw new SystemCallException("write", errno(state));
             }
             return (int) Math.max(0, written);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -346,8 +346,8 @@ public final class Descriptors {
             MemorySegment state = callState(arena);
             int fd = (int) OPEN.invokeExact(state, arena.allocateFrom(path), O_RDWR | O_CLOEXEC, 0);
             return check("open", fd, state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -357,8 +357,8 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             return check("fcntl", (int) FCNTL.invokeExact(state, fd, command, argument), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -369,11 +369,11 @@ public final class Descriptors {
             MemorySegment state = callState(arena);
             MemorySegment value = arena.allocate(JAVA_INT);
             MemorySegment length = arena.allocateFrom(JAVA_INT, Integer.BYTES);
-            int answer = (int) GETSOCKOPT.invokeExact(state, fd, SOL_SOCKET, option, value, length);
-            int _ = check("getsockopt", answer, state);
+            int result = (int) GETSOCKOPT.invokeExact(state, fd, SOL_SOCKET, option, value, length);
+            int _ = check("getsockopt", result, state);
             return value.get(JAVA_INT, 0);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

@@ -97,9 +97,9 @@ public final class DirectoryEvents implements Closeable {
             while (true) {
                 read(ByteBuffer.wrap(Descriptors.read(fd, READ_BYTES)), events);
             }
-        } catch (SystemCallException refused) {
-            if (refused.errno() != SystemCallException.EAGAIN) {
-                throw refused;
+        } catch (SystemCallException e) {
+            if (e.errno() != SystemCallException.EAGAIN) {
+                throw e;
             }
             return events;
         }
@@ -117,7 +117,7 @@ public final class DirectoryEvents implements Closeable {
             if ((mask & IN_Q_OVERFLOW) != 0) {
                 events.add(new Event.Lost());
             } else if ((mask & IN_MOVE_SELF) != 0) {
-                forget(watch); // The kernel responds with IN_IGNORED.
+                removeWatch(watch); // The kernel responds with IN_IGNORED.
             } else if ((mask & IN_IGNORED) != 0) {
                 events.add(new Event.DirectoryGone(watch));
             } else if ((mask & IN_DELETE_SELF) == 0) { // IN_IGNORED follows IN_DELETE_SELF.
@@ -126,7 +126,7 @@ public final class DirectoryEvents implements Closeable {
         }
     }
 
-    private void forget(int watch) throws SystemCallException {
+    private void removeWatch(int watch) throws SystemCallException {
         int _ =
                 Libc.call(
                         "inotify_rm_watch",
@@ -145,7 +145,7 @@ public final class DirectoryEvents implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

@@ -19,10 +19,10 @@ public final class FrameSocket implements Closeable {
         // With protocol 0 the kernel delivers no frames to the socket.
         RawSocket socket = RawSocket.open(SocketAddresses.AF_PACKET, RawSocket.SOCK_RAW, 0);
         try {
-            socket.filter(BpfProgram.nothing());
-        } catch (SystemCallException refused) {
+            socket.filter(BpfProgram.dropAll());
+        } catch (SystemCallException e) {
             socket.close();
-            throw refused;
+            throw e;
         }
         return new FrameSocket(socket);
     }
@@ -30,9 +30,9 @@ public final class FrameSocket implements Closeable {
     /** Announces that an address is now at this MAC address. @param router whether this machine forwards IPv6 */
     public void announce(int linkIndex, IpAddress address, byte[] mac, boolean router)
             throws SystemCallException {
-        int etherType = address.v6() ? Announcements.ETHERTYPE_IPV6 : Announcements.ETHERTYPE_ARP;
+        int etherType = address.v6() ? AnnouncementFrames.ETHERTYPE_IPV6 : AnnouncementFrames.ETHERTYPE_ARP;
         socket.send(
-                Announcements.frame(address, mac, router),
+                AnnouncementFrames.frame(address, mac, router),
                 SocketAddresses.packet(linkIndex, etherType, BROADCAST));
     }
 

@@ -27,9 +27,9 @@ public final class KernelClock {
                         "adjtimex",
                         (arena, state) -> {
                             // With modes set to 0 the call only reads.
-                            MemorySegment facts = arena.allocate(TIMEX_BYTES, Long.BYTES);
-                            int answer = (int) ADJTIMEX.invokeExact(state, facts);
-                            return answer < 0 ? answer : facts.get(JAVA_INT, STATUS_OFFSET);
+                            MemorySegment timex = arena.allocate(TIMEX_BYTES, Long.BYTES);
+                            int result = (int) ADJTIMEX.invokeExact(state, timex);
+                            return result < 0 ? result : timex.get(JAVA_INT, STATUS_OFFSET);
                         });
         return (status & STA_UNSYNC) == 0;
     }

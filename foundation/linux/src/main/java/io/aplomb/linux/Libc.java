@@ -67,16 +67,16 @@ final class Libc {
     }
 
     /** Returns the result of a C call, or throws an exception with its errno if the result is negative. */
-    static int check(String call, int answer, MemorySegment callState) throws SystemCallException {
-        if (answer < 0) {
+    static int check(String call, int result, MemorySegment callState) throws SystemCallException {
+        if (result < 0) {
             throw new SystemCallException(call, errno(callState));
         }
-        return answer;
+        return result;
     }
 
     /** Invocation of a downcall handle; {@code state} receives errno. */
     interface IntCall {
-        int make(Arena arena, MemorySegment state) throws Throwable;
+        int invoke(Arena arena, MemorySegment state) throws Throwable;
     }
 
     /** Runs a call in a temporary arena, retrying on EINTR. @param name the C function, for the error message */
@@ -84,9 +84,9 @@ final class Libc {
         while (true) {
             try {
                 return callOnce(name, call);
-            } catch (SystemCallException refused) {
-                if (refused.errno() != SystemCallException.EINTR) {
-                    throw refused;
+            } catch (SystemCallException e) {
+                if (e.errno() != SystemCallException.EINTR) {
+                    throw e;
                 }
             }
         }
@@ -96,9 +96,9 @@ final class Libc {
     static int callOnce(String name, IntCall call) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
-            return check(name, call.make(arena, state), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+            return check(name, call.invoke(arena, state), state);
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

@@ -43,7 +43,7 @@ public final class LoadedLibrary {
                 .filter(line -> line.contains("/" + name) && line.matches("\\S+ r... 0+ .*"))
                 .map(line -> Long.parseUnsignedLong(line, 0, line.indexOf('-'), 16))
                 .map(base -> new LoadedLibrary(file, base))
-                .filter(library -> library.isAsInFile(0, PAGE_BYTES))
+                .filter(library -> library.matchesFile(0, PAGE_BYTES))
                 .findFirst();
     }
 
@@ -71,7 +71,7 @@ public final class LoadedLibrary {
                     from,
                     Math.min(from + name.length, file.limit()))) {
                 int offset = number(symbol + ST_VALUE);
-                return isAsInFile(offset, number(symbol + ST_SIZE))
+                return matchesFile(offset, number(symbol + ST_SIZE))
                         ? Optional.of(MemorySegment.ofAddress(base + offset))
                         : Optional.empty();
             }
@@ -79,7 +79,7 @@ public final class LoadedLibrary {
         return Optional.empty();
     }
 
-    private boolean isAsInFile(int offset, int sizeBytes) {
+    private boolean matchesFile(int offset, int sizeBytes) {
         return sizeBytes > 0
                 && offset + sizeBytes <= file.limit()
                 && MemorySegment.ofAddress(base + offset)

@@ -27,17 +27,17 @@ public final class Namespaces {
 
     /** Runs {@code opener} on the calling platform thread inside a named namespace (ip-netns(8)), then restores the thread's namespace. @throws SystemCallException with ENOENT if the namespace does not exist, or EPERM if CAP_SYS_ADMIN is missing */
     public static <T> T inNetwork(String name, Supplier<T> opener) throws SystemCallException {
-        int home = Descriptors.openRead("/proc/thread-self/ns/net");
+        int original = Descriptors.openRead("/proc/thread-self/ns/net");
         try {
-            enter(home); // Fails early if the thread would not be permitted to return.
+            enter(original); // Fails early if the thread would not be permitted to return.
             enter("/var/run/netns/" + name);
             try {
                 return opener.get();
             } finally {
-                enter(home);
+                enter(original);
             }
         } finally {
-            Descriptors.close(home);
+            Descriptors.close(original);
         }
     }
 

@@ -88,11 +88,11 @@ public final class Poller implements Closeable {
                                             (long) count,
                                             time(arena, timeoutNs),
                                             MemorySegment.NULL));
-        } catch (SystemCallException refused) {
-            if (refused.errno() == SystemCallException.EINTR) {
+        } catch (SystemCallException e) {
+            if (e.errno() == SystemCallException.EINTR) {
                 return 0;
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -120,7 +120,7 @@ public final class Poller implements Closeable {
     public void close() {
         try {
             Descriptors.close(wakeFd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

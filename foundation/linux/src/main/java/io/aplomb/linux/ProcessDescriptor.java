@@ -44,7 +44,7 @@ public final class ProcessDescriptor implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

@@ -45,15 +45,15 @@ public final class ProcessImage {
                                                     arena.allocateFrom(command.getFirst()),
                                                     vector(arena, command)));
             throw new AssertionError("execvp returned without an error");
-        } catch (SystemCallException refused) {
-            return refused;
+        } catch (SystemCallException e) {
+            return e;
         }
     }
 
-    private static MemorySegment vector(Arena arena, List<String> words) {
-        MemorySegment vector = arena.allocate(ADDRESS, words.size() + 1L);
-        for (int i = 0; i < words.size(); i++) {
-            vector.setAtIndex(ADDRESS, i, arena.allocateFrom(words.get(i)));
+    private static MemorySegment vector(Arena arena, List<String> arguments) {
+        MemorySegment vector = arena.allocate(ADDRESS, arguments.size() + 1L);
+        for (int i = 0; i < arguments.size(); i++) {
+            vector.setAtIndex(ADDRESS, i, arena.allocateFrom(arguments.get(i)));
         }
         return vector;
     }

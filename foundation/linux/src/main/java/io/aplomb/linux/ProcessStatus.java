@@ -6,7 +6,7 @@ import java.util.Optional;
 public record ProcessStatus(
         int pid, String name, char state, int parent, int group, int session, long startTicks) {
 
-    private static final String ENDED_STATES = "ZXx";
+    private static final String EXITED_STATES = "ZXx";
     private static final int PARENT = 1;
     private static final int GROUP = 2;
     private static final int SESSION = 3;
@@ -40,7 +40,7 @@ public record ProcessStatus(
     }
 
     /** Returns whether the process has not exited. */
-    public boolean runs() {
-        return ENDED_STATES.indexOf(state) < 0;
+    public boolean isRunning() {
+        return EXITED_STATES.indexOf(state) < 0;
     }
 }

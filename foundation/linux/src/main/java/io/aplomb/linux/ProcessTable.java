@@ -34,13 +34,13 @@ public final class ProcessTable {
     /** Returns the running process, or empty if it does not exist or has exited. */
     public static Optional<RunningProcess> find(int pid) {
         try {
-            Optional<ProcessStatus> status = read(pid).filter(ProcessStatus::runs);
+            Optional<ProcessStatus> status = read(pid).filter(ProcessStatus::isRunning);
             if (status.isEmpty()) {
                 return Optional.empty();
             }
             return Optional.of(
-                    new RunningProcess(pid, status.get().name(), words(text(pid, "cmdline"))));
-        } catch (IOException gone) {
+                    new RunningProcess(pid, status.get().name(), splitAtNul(text(pid, "cmdline"))));
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
@@ -49,7 +49,7 @@ public final class ProcessTable {
     public static Optional<ProcessStatus> status(int pid) {
         try {
             return read(pid);
-        } catch (IOException gone) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
@@ -57,15 +57,15 @@ public final class ProcessTable {
     /** Returns the initial environment of a process as {@code NAME=value} entries. The list is empty if the process has exited or belongs to another user. */
     public static List<String> environment(int pid) {
         try {
-            return words(text(pid, "environ"));
-        } catch (IOException refused) {
+            return splitAtNul(text(pid, "environ"));
+        } catch (IOException e) {
             return List.of();
         }
     }
 
     /** Like {@link #status}, but also returns empty for a zombie. */
     public static Optional<ProcessStatus> running(int pid) {
-        return status(pid).filter(ProcessStatus::runs);
+        return status(pid).filter(ProcessStatus::isRunning);
     }
 
     private static Optional<ProcessStatus> read(int pid) throws IOException {
@@ -73,16 +73,16 @@ public final class ProcessTable {
     }
 
     private static String text(int pid, String file) throws IOException {
-        byte[] octets = Files.readAllBytes(PROC.resolve(Integer.toString(pid)).resolve(file));
-        return new String(octets, StandardCharsets.UTF_8);
+        byte[] bytes = Files.readAllBytes(PROC.resolve(Integer.toString(pid)).resolve(file));
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** Splits NUL-terminated strings. A program that overwrites its arguments may omit the last NUL. */
-    private static List<String> words(String line) {
+    private static List<String> splitAtNul(String line) {
         if (line.isEmpty()) {
             return List.of();
         }
-        String ended = line.endsWith("\0") ? line.substring(0, line.length() - 1) : line;
-        return Arrays.asList(ended.split("\0", -1));
+        String trimmed = line.endsWith("\0") ? line.substring(0, line.length() - 1) : line;
+        return Arrays.asList(trimmed.split("\0", -1));
     }
 }

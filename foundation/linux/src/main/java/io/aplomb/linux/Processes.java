@@ -40,7 +40,7 @@ public final class Processes {
     private static final int SIGSET_BYTES = 128;
     private static final int STANDARD_INPUT = 0;
     private static final int STANDARD_OUTPUT = 1;
-    private static final int FIRST_OTHER = 3;
+    private static final int FIRST_NON_STANDARD_FD = 3;
 
     private static final MethodHandle SETSID = intFunction("setsid");
     private static final MethodHandle GETUID = intFunction("getuid");
@@ -129,19 +129,19 @@ public final class Processes {
     }
 
     /** Like {@link #spawn}, but the child inherits only standard input, output and error, and no ignored signals. A long-lived child must not hold this process's descriptors, because the JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc 2.34 the child does inherit them. @param standardInput the descriptor that the child reads from */
-    public static int spawnAlone(
+    public static int spawnIsolated(
             String executable, List<String> arguments, List<String> environment, int standardInput)
             throws SystemCallException {
-        return spawnAlone(executable, arguments, environment, standardInput, STANDARD_OUTPUT);
+        return spawnIsolated(executable, arguments, environment, standardInput, STANDARD_OUTPUT);
     }
 
-    /** Returns whether the C library lets {@link #spawnAlone} close all other descriptors in the child. */
-    public static boolean canSpawnAlone() {
+    /** Returns whether the C library lets {@link #spawnIsolated} close all other descriptors in the child. */
+    public static boolean canSpawnIsolated() {
         return Spawn.ACTIONS_CLOSE_FROM.isPresent();
     }
 
     /** Like the other overload, but also redirects the child's standard output. @param standardOutput the descriptor that the child writes to */
-    public static int spawnAlone(
+    public static int spawnIsolated(
             String executable,
             List<String> arguments,
             List<String> environment,
@@ -163,15 +163,15 @@ public final class Processes {
                                         state, actions, standardOutput, STANDARD_OUTPUT);
                 if (Spawn.ACTIONS_CLOSE_FROM.isPresent()) {
                     MethodHandle closeFrom = Spawn.ACTIONS_CLOSE_FROM.get();
-                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_OTHER);
+                    int _ = (int) closeFrom.invokeExact(state, actions, FIRST_NON_STANDARD_FD);
                 }
                 return Children.start(
                         () -> spawn(arena, actions, true, executable, arguments, environment));
             } finally {
                 int _ = (int) Spawn.ACTIONS_DESTROY.invokeExact(state, actions);
             }
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -215,8 +215,8 @@ public final class Processes {
             } finally {
                 int _ = (int) Spawn.ATTR_DESTROY.invokeExact(state, attributes);
             }
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -229,13 +229,13 @@ public final class Processes {
 
     /** Like {@link #await}, and returns the exit status, or 128 plus the number of the terminating signal, as a shell does. */
     public static int awaitStatus(int pid) throws SystemCallException {
-        Children.awaitEnd(pid);
-        int word = Children.reap(pid).orElseThrow();
-        int signal = word & 0x7f;
-        return signal == 0 ? word >> 8 & 0xff : SIGNALLED + signal;
+        Children.awaitExit(pid);
+        int status = Children.reap(pid).orElseThrow();
+        int signal = status & 0x7f;
+        return signal == 0 ? status >> 8 & 0xff : SIGNALLED + signal;
     }
 
-    /** Makes this process, instead of PID 1, the parent of its orphaned descendants (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #forget} them. */
+    /** Makes this process, instead of PID 1, the parent of its orphaned descendants (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #reap} them. */
     public static void adoptOrphans() throws SystemCallException {
         int _ =
                 Libc.call(
@@ -247,14 +247,14 @@ public final class Processes {
     }
 
     /** Reaps a child that has exited, without blocking (waitpid(2)). @return false if it is still running or is not a child of this process */
-    public static boolean forget(int pid) throws SystemCallException {
+    public static boolean reap(int pid) throws SystemCallException {
         try {
             return Children.reap(pid).isPresent();
-        } catch (SystemCallException refused) {
-            if (refused.errno() == ECHILD) {
+        } catch (SystemCallException e) {
+            if (e.errno() == ECHILD) {
                 return false;
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -263,11 +263,11 @@ public final class Processes {
         try {
             int _ = Libc.call("kill", (_, state) -> (int) KILL.invokeExact(state, target, signal));
             return true;
-        } catch (SystemCallException refused) {
-            if (refused.errno() == SystemCallException.ESRCH) {
+        } catch (SystemCallException e) {
+            if (e.errno() == SystemCallException.ESRCH) {
                 return false;
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -276,8 +276,8 @@ public final class Processes {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             return check("setsid", (int) SETSID.invokeExact(state), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -297,8 +297,8 @@ public final class Processes {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             int _ = check("setuid", (int) SETUID.invokeExact(state, uid), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -313,8 +313,8 @@ public final class Processes {
                 throw new SystemCallException("setgroups", errno(state));
             }
             int _ = check("setgid", (int) SETGID.invokeExact(state, gid), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
@@ -330,8 +330,8 @@ public final class Processes {
                             (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)),
                             state);
             int _ = check("chdir", (int) CHDIR.invokeExact(state, arena.allocateFrom("/")), state);
-        } catch (SystemCallException refused) {
-            throw refused;
+        } catch (SystemCallException e) {
+            throw e;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

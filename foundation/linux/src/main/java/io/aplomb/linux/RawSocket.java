@@ -111,12 +111,12 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "bind",
-                        (calls, state) ->
+                        (callArena, state) ->
                                 (int)
                                         BIND.invokeExact(
                                                 state,
                                                 fd,
-                                                calls.allocateFrom(JAVA_BYTE, socketAddress),
+                                                callArena.allocateFrom(JAVA_BYTE, socketAddress),
                                                 socketAddress.length));
     }
 
@@ -125,12 +125,12 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "connect",
-                        (calls, state) ->
+                        (callArena, state) ->
                                 (int)
                                         CONNECT.invokeExact(
                                                 state,
                                                 fd,
-                                                calls.allocateFrom(JAVA_BYTE, socketAddress),
+                                                callArena.allocateFrom(JAVA_BYTE, socketAddress),
                                                 socketAddress.length));
     }
 
@@ -139,14 +139,14 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "setsockopt",
-                        (calls, state) ->
+                        (callArena, state) ->
                                 (int)
                                         SETSOCKOPT.invokeExact(
                                                 state,
                                                 fd,
                                                 level,
                                                 option,
-                                                calls.allocateFrom(JAVA_INT, value),
+                                                callArena.allocateFrom(JAVA_INT, value),
                                                 Integer.BYTES));
     }
 
@@ -155,14 +155,14 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "setsockopt",
-                        (calls, state) ->
+                        (callArena, state) ->
                                 (int)
                                         SETSOCKOPT.invokeExact(
                                                 state,
                                                 fd,
                                                 level,
                                                 option,
-                                                calls.allocateFrom(JAVA_BYTE, value),
+                                                callArena.allocateFrom(JAVA_BYTE, value),
                                                 value.length));
     }
 
@@ -171,8 +171,8 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "setsockopt",
-                        (calls, state) -> {
-                            MemorySegment header = program.encode(calls);
+                        (callArena, state) -> {
+                            MemorySegment header = program.encode(callArena);
                             return (int)
                                     SETSOCKOPT.invokeExact(
                                             state,
@@ -189,16 +189,16 @@ public final class RawSocket implements Closeable {
         int _ =
                 Libc.call(
                         "sendto",
-                        (calls, state) ->
+                        (callArena, state) ->
                                 (int)
                                         (long)
                                                 SENDTO.invokeExact(
                                                         state,
                                                         fd,
-                                                        calls.allocateFrom(JAVA_BYTE, datagram),
+                                                        callArena.allocateFrom(JAVA_BYTE, datagram),
                                                         (long) datagram.length,
                                                         0,
-                                                        calls.allocateFrom(
+                                                        callArena.allocateFrom(
                                                                 JAVA_BYTE, socketAddress),
                                                         socketAddress.length));
     }
@@ -213,11 +213,11 @@ public final class RawSocket implements Closeable {
                     Libc.call(
                             "recvmsg",
                             (_, state) -> (int) (long) RECVMSG.invokeExact(state, fd, message, 0));
-        } catch (SystemCallException refused) {
-            if (refused.errno() == SystemCallException.EAGAIN) {
+        } catch (SystemCallException e) {
+            if (e.errno() == SystemCallException.EAGAIN) {
                 return Optional.empty();
             }
-            throw refused;
+            throw e;
         }
         int nameBytes = (int) NAME_BYTES.get(message, 0L);
         long controlBytes = (long) CONTROL_LENGTH.get(message, 0L);
@@ -232,7 +232,7 @@ public final class RawSocket implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         } finally {

@@ -34,8 +34,8 @@ public enum ResourceLimit {
                     Libc.call(
                             "getrlimit", (_, state) -> (int) GET.invokeExact(state, number, both));
             return both.getAtIndex(JAVA_LONG, 1);
-        } catch (SystemCallException refused) {
-            throw Libc.impossible(refused);
+        } catch (SystemCallException e) {
+            throw Libc.impossible(e);
         }
     }
 

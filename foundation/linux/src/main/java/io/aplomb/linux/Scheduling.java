@@ -36,9 +36,9 @@ public final class Scheduling {
             for (Path thread : threads) {
                 try {
                     realTime(Integer.parseInt(thread.getFileName().toString()), priority);
-                } catch (SystemCallException refused) {
-                    if (refused.errno() != SystemCallException.ESRCH) {
-                        throw refused;
+                } catch (SystemCallException e) {
+                    if (e.errno() != SystemCallException.ESRCH) {
+                        throw e;
                     }
                 }
             }

@@ -80,9 +80,9 @@ public final class SocketAddresses {
     static IpAddress ipOf(byte[] socketAddress) {
         ByteBuffer in = wrap(socketAddress);
         boolean v6 = in.getShort(0) == AF_INET6;
-        byte[] octets = new byte[v6 ? 16 : 4];
-        in.get(v6 ? 8 : 4, octets);
-        return IpAddress.ofBytes(octets);
+        byte[] bytes = new byte[v6 ? 16 : 4];
+        in.get(v6 ? 8 : 4, bytes);
+        return IpAddress.ofBytes(bytes);
     }
 
     private static ByteBuffer wrap(byte[] bytes) {

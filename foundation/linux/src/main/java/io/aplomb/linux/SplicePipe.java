@@ -25,7 +25,7 @@ public final class SplicePipe implements AutoCloseable {
 
     private final Descriptors.Pipe ends;
     private final MemorySegment state = Libc.callState(Arena.ofAuto());
-    private int heldBytes;
+    private int bufferedBytes;
 
     /** Creates the pipe. @throws SystemCallException with EMFILE if the process cannot open two more descriptors */
     public SplicePipe() throws SystemCallException {
@@ -42,21 +42,21 @@ public final class SplicePipe implements AutoCloseable {
     }
 
     /** Moves received data from a socket into the pipe. Returns the byte count, which is 0 if no data is available or the stream has ended. */
-    public int fill(int socket, long mostBytes) throws SystemCallException {
-        int moved = splice(socket, ends.writeFd(), Math.min(mostBytes, ALL_BYTES));
-        heldBytes += moved;
+    public int fill(int socket, long maxBytes) throws SystemCallException {
+        int moved = splice(socket, ends.writeFd(), Math.min(maxBytes, ALL_BYTES));
+        bufferedBytes += moved;
         return moved;
     }
 
     /** Moves as much data to a socket as it accepts, and returns the byte count. */
     public int drain(int socket) throws SystemCallException {
-        int moved = splice(ends.readFd(), socket, heldBytes);
-        heldBytes -= moved;
+        int moved = splice(ends.readFd(), socket, bufferedBytes);
+        bufferedBytes -= moved;
         return moved;
     }
 
-    public int heldBytes() {
-        return heldBytes;
+    public int bufferedBytes() {
+        return bufferedBytes;
     }
 
     private int splice(int from, int to, long limitBytes) throws SystemCallException {

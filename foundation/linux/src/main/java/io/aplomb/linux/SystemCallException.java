@@ -68,8 +68,8 @@ public final class SystemCallException extends IOException {
 
     /** Returns a description in the style of strerror(3), such as {@code "Address already in use"}. */
     public String reason() {
-        String words = text(errno);
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+        String description = text(errno);
+        return Character.toUpperCase(description.charAt(0)) + description.substring(1);
     }
 
     private static String name(int errno) {

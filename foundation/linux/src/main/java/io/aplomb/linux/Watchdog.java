@@ -36,11 +36,11 @@ public final class Watchdog implements Closeable {
     /** Opens the device, which starts its timer, and requests a timeout. @param path such as {@code /dev/watchdog0} @param timeoutS the requested seconds; the device may use another value, see {@link #timeoutS} @throws SystemCallException with ENOENT if there is no driver, or EBUSY if another program has the device open */
     public static Watchdog open(String path, int timeoutS) throws SystemCallException {
         int fd = Descriptors.openWrite(path);
-        OptionalInt granted = ask(fd, WDIOC_SETTIMEOUT, timeoutS);
-        return new Watchdog(fd, granted.isPresent() ? granted : ask(fd, WDIOC_GETTIMEOUT, 0));
+        OptionalInt granted = ioctl(fd, WDIOC_SETTIMEOUT, timeoutS);
+        return new Watchdog(fd, granted.isPresent() ? granted : ioctl(fd, WDIOC_GETTIMEOUT, 0));
     }
 
-    private static OptionalInt ask(int fd, long request, int value) {
+    private static OptionalInt ioctl(int fd, long request, int value) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment number = arena.allocateFrom(JAVA_INT, value);
             int _ =
@@ -73,7 +73,7 @@ public final class Watchdog implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

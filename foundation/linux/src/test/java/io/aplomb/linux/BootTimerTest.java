@@ -13,7 +13,7 @@ class BootTimerTest {
     private static final long FUTURE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     @Test
-    void time_passesByTheKernelsClock_andIsNotBehindTheOther() throws Exception {
+    void nowNs_advances_andIsNotBehindMonotonicClock() throws Exception {
         long first = BootTimer.nowNs();
         long monotonic = System.nanoTime();
         long second = BootTimer.nowNs();
@@ -23,7 +23,7 @@ class BootTimerTest {
     }
 
     @Test
-    void setTimer_isDueThen_andNotBefore() throws Exception {
+    void set_futureDeadline_expiresOnTime() throws Exception {
         try (BootTimer timer = BootTimer.open();
                 Poller poller = Poller.open()) {
             assertThat(poller.await(List.of(timer.fd()), 0)).isEmpty();
@@ -37,7 +37,7 @@ class BootTimerTest {
     }
 
     @Test
-    void whatIsPast_isDueAtOnce_andNeverIsNever() throws Exception {
+    void set_pastOrMaxDeadline_expiresImmediatelyOrNever() throws Exception {
         try (BootTimer timer = BootTimer.open();
                 Poller poller = Poller.open()) {
             timer.set(Long.MIN_VALUE);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.linux.ChildProcess.Command;
-import io.aplomb.linux.ChildProcess.End;
+import io.aplomb.linux.ChildProcess.Termination;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ class ChildProcessTest {
                 null);
     }
 
-    private static End awaitEnd(ChildProcess child) throws SystemCallException {
+    private static Termination awaitExit(ChildProcess child) throws SystemCallException {
         try (Poller poller = Poller.open()) {
             List<Integer> ready =
                     poller.await(List.of(child.processFd()), TimeUnit.SECONDS.toNanos(60));
@@ -39,11 +39,11 @@ class ChildProcessTest {
     }
 
     @Test
-    void child_hasWhatItWasGiven_andNothingElse() throws Exception {
+    void start_child_inheritsOnlyWhatWasSpecified() throws Exception {
         // Avoid a pipeline, because the shell would briefly hold its descriptors.
         String script = "echo $A; pwd; cat; echo oops >&2; ls /proc/$$/fd; exit 7";
         try (ChildProcess child = ChildProcess.start(sh(script))) {
-            assertThat(awaitEnd(child)).isEqualTo(new End.Exited(7));
+            assertThat(awaitExit(child)).isEqualTo(new Termination.Exited(7));
             assertThat(new String(Descriptors.read(child.outputFd(), 4096), UTF_8))
                     .isEqualTo("é\n" + home + "\n0\n1\n2\n");
             assertThat(new String(Descriptors.read(child.errorFd(), 4096), UTF_8))
@@ -54,20 +54,20 @@ class ChildProcessTest {
     @Test
     void signal_reachesItsWholeGroup_untilItIsReaped() throws Exception {
         try (ChildProcess child = ChildProcess.start(sh("sleep 1000 & wait"))) {
-            assertThat(Children.own()).contains(child.pid());
+            assertThat(Children.ownedPids()).contains(child.pid());
             ProcessStatus status = ProcessTable.status(child.pid()).orElseThrow();
             assertThat(status.session()).isEqualTo(child.pid());
             assertThat(status.group()).isEqualTo(child.pid());
             assertThat(child.reap()).isEmpty();
             assertThat(child.signal(ChildProcess.SIGKILL)).isTrue();
-            assertThat(awaitEnd(child)).isEqualTo(new End.Signalled(ChildProcess.SIGKILL));
+            assertThat(awaitExit(child)).isEqualTo(new Termination.Signalled(ChildProcess.SIGKILL));
             assertThat(child.signal(ChildProcess.SIGKILL)).isFalse();
-            assertThat(Children.own()).doesNotContain(child.pid());
+            assertThat(Children.ownedPids()).doesNotContain(child.pid());
         }
     }
 
     @Test
-    void log_isAddedTo() throws Exception {
+    void start_withLogFile_appends() throws Exception {
         Path log = home.resolve("log");
         Files.writeString(log, "before\n");
         Command command = sh("echo out; echo err >&2");
@@ -79,13 +79,13 @@ class ChildProcessTest {
                                 command.environment(),
                                 command.directory(),
                                 log.toString()))) {
-            assertThat(awaitEnd(child)).isEqualTo(new End.Exited(0));
+            assertThat(awaitExit(child)).isEqualTo(new Termination.Exited(0));
         }
         assertThat(log).hasContent("before\nout\nerr\n");
     }
 
     @Test
-    void programThatIsNotThere_isAnError() {
+    void start_missingProgram_throws() {
         Command none = new Command("/no/such", List.of("such"), Map.of(), "/", null);
         assertThatThrownBy(() -> ChildProcess.start(none))
                 .isInstanceOfSatisfying(
@@ -94,12 +94,12 @@ class ChildProcessTest {
     }
 
     @Test
-    void childOfSomebodyElse_isNotForgotten() throws Exception {
-        assertThat(Processes.forget(1)).isFalse();
+    void reap_foreignProcess_isNotReaped() throws Exception {
+        assertThat(Processes.reap(1)).isFalse();
         try (ChildProcess child = ChildProcess.start(sh("sleep 1000"))) {
-            assertThat(Processes.forget(child.pid())).as("it runs").isFalse();
+            assertThat(Processes.reap(child.pid())).as("it runs").isFalse();
             assertThat(child.signal(ChildProcess.SIGKILL)).isTrue();
-            assertThat(awaitEnd(child)).isEqualTo(new End.Signalled(ChildProcess.SIGKILL));
+            assertThat(awaitExit(child)).isEqualTo(new Termination.Signalled(ChildProcess.SIGKILL));
         }
     }
 }

@@ -78,7 +78,7 @@ class DescriptorsTest {
     }
 
     @Test
-    void listeningSocket_isToldFromAConnectedOneAndFromAPipe() throws IOException {
+    void isListening_connectedSocketAndPipe_areDistinguished() throws IOException {
         // The JDK opens an internal socket pair along with the first socket.
         new ServerSocket(0).close();
         var before = sockets();
@@ -106,10 +106,10 @@ class DescriptorsTest {
     }
 
     @Test
-    void unixSocket_hasTheUnixFamily(@TempDir Path folder) throws IOException {
+    void unixSocket_hasTheUnixFamily(@TempDir Path directory) throws IOException {
         var before = sockets();
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            server.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+            server.bind(UnixDomainSocketAddress.of(directory.resolve("s")));
             assertThat(Descriptors.family(added(before))).isEqualTo(Descriptors.Family.UNIX);
         }
     }

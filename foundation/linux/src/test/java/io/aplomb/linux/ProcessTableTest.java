@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(90)
 class ProcessTableTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void process_withAnOddName_isFoundUntilItEnds() throws Exception {
-        Path program = folder.resolve("odd) name (x");
+        Path program = directory.resolve("odd) name (x");
         Files.copy(RequiredTool.path("sleep"), program);
         Process process = new ProcessBuilder(program.toString(), "300").start();
         int pid = (int) process.pid();
@@ -43,7 +43,7 @@ class ProcessTableTest {
     }
 
     @Test
-    void thisProcess_andThreadsOfTheKernel_haveTheirWords() {
+    void find_thisProcessAndKernelThreads_returnsCommandLines() {
         int self = (int) ProcessHandle.current().pid();
         assertThat(ProcessTable.find(self))
                 .hasValueSatisfying(each -> assertThat(each.commandLine()).isNotEmpty());
@@ -51,7 +51,7 @@ class ProcessTableTest {
     }
 
     @Test
-    void descriptor_ofNoProcess_isRefused() {
+    void openDescriptor_missingProcess_throws() {
         assertThatThrownBy(() -> ProcessDescriptor.open(Integer.MAX_VALUE))
                 .isInstanceOfSatisfying(
                         SystemCallException.class,

@@ -32,12 +32,12 @@ class ProcessesTest {
 
     @Test
     @Timeout(60)
-    void spawnAlone_childReadsItsInput_andHoldsNothingElse() throws IOException {
+    void spawnIsolated_child_readsInputAndInheritsNothingElse() throws IOException {
         var input = Descriptors.pipe();
         var inheritable = Descriptors.pipe();
         Descriptors.closeOnExec(inheritable.writeFd(), false);
         int _ =
-                Processes.spawnAlone(
+                Processes.spawnIsolated(
                         "/bin/sh", List.of("sh", "-c", "read -r end"), List.of(), input.readFd());
         Descriptors.close(inheritable.writeFd());
 
@@ -50,7 +50,7 @@ class ProcessesTest {
     }
 
     @Test
-    void spawn_ofNoProgram_isRefusedWithEnoent() {
+    void spawn_missingProgram_throwsEnoent() {
         assertThatThrownBy(() -> Processes.spawn("/no/such/program", List.of("x"), List.of()))
                 .isInstanceOfSatisfying(
                         SystemCallException.class,
@@ -58,13 +58,13 @@ class ProcessesTest {
     }
 
     @Test
-    void awaitStatus_tellsHowTheChildEnded_asAShellDoes() throws IOException {
+    void awaitStatus_exitOrSignal_returnsShellStatus() throws IOException {
         List<String> exits = List.of("sh", "-c", "exit 7");
         List<String> dies = List.of("sh", "-c", "kill -TERM $$");
         int nowhere = Descriptors.openReadWrite("/dev/null");
         try {
-            int first = Processes.spawnAlone("/bin/sh", exits, List.of(), nowhere, nowhere);
-            int second = Processes.spawnAlone("/bin/sh", dies, List.of(), nowhere, nowhere);
+            int first = Processes.spawnIsolated("/bin/sh", exits, List.of(), nowhere, nowhere);
+            int second = Processes.spawnIsolated("/bin/sh", dies, List.of(), nowhere, nowhere);
             assertThat(Processes.awaitStatus(first)).isEqualTo(7);
             assertThat(Processes.awaitStatus(second)).isEqualTo(128 + 15);
             assertThat(Processes.signal(first, 0)).as("nobody is left").isFalse();
@@ -74,7 +74,7 @@ class ProcessesTest {
     }
 
     @Test
-    void chroot_intoNoFolder_isRefused() {
+    void chroot_missingDirectory_throws() {
         assertThatThrownBy(() -> Processes.chroot("/no/such/folder"))
                 .isInstanceOfSatisfying(
                         SystemCallException.class,
@@ -82,14 +82,14 @@ class ProcessesTest {
     }
 
     @Test
-    void setuid_toTheUserItIs_isAllowed() throws IOException {
+    void setuid_currentUser_succeeds() throws IOException {
         int uid = Processes.getuid();
         Processes.setuid(uid);
         assertThat(Processes.getuid()).isEqualTo(uid);
     }
 
     @Test
-    void signal_thatNobodyIgnores_isNotReportedAsIgnored() {
+    void isIgnored_defaultDisposition_returnsFalse() {
         int sigusr2 = 12;
         assertThat(SignalDisposition.isIgnored(sigusr2)).isFalse();
     }

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the writes to a watchdog, using a regular file so that no test can reset the machine. */
 class WatchdogTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void file_thatIsNoDevice_tellsNoTimeout_andTakesWhatIsWritten() throws Exception {
-        Path file = Files.createFile(folder.resolve("watchdog"));
+    void open_regularFile_hasNoTimeoutAndRecordsWrites() throws Exception {
+        Path file = Files.createFile(directory.resolve("watchdog"));
         try (Watchdog watchdog = Watchdog.open(file.toString(), 10)) {
             assertThat(watchdog.timeoutS()).isEmpty();
             watchdog.feed();
@@ -26,8 +26,8 @@ class WatchdogTest {
     }
 
     @Test
-    void noDevice_isRefused_andNoneIsMade() {
-        Path file = folder.resolve("nothing");
+    void open_missingDevice_throwsWithoutCreatingIt() {
+        Path file = directory.resolve("nothing");
         assertThatThrownBy(() -> Watchdog.open(file.toString(), 10))
                 .isInstanceOfSatisfying(
                         SystemCallException.class,

@@ -4,7 +4,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
-import io.aplomb.lab.Wiring.Trouble;
+import io.aplomb.lab.Wiring.Fault;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.net.Cables;
 import io.aplomb.lab.topology.FileSource;
@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
- * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace; see {@link Ground}.
+ * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace; see {@link IsolationMode}.
  * {@link #onLoopback} needs no privileges but has fewer features. All machines stop when the lab is
  * closed or this process exits. Thread-safe.
  */
@@ -47,19 +47,19 @@ public final class Lab implements AutoCloseable {
     private final Topology topology;
     private final Wiring wiring;
     private final Map<String, LabMachine> machines = new LinkedHashMap<>();
-    private final List<Trouble> troubles = new CopyOnWriteArrayList<>();
+    private final List<Fault> faults = new CopyOnWriteArrayList<>();
 
     private Lab(Topology topology, Wiring wiring) {
         this.topology = topology;
         this.wiring = wiring;
     }
 
-    /** Settings for creating a lab. @param folder an empty directory that receives each machine's disk @param aplomb the Aplomb launcher to install on each machine @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives progress messages, one line at a time */
-    public record Settings(Path folder, Path aplomb, List<Path> layers, Consumer<String> progress) {
+    /** Settings for creating a lab. @param directory an empty directory that receives each machine's disk @param aplomb the Aplomb launcher to install on each machine @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives progress messages, one line at a time */
+    public record Settings(Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
 
         /** Returns settings without extra layers or progress output. */
-        public static Settings of(Path folder, Path aplomb) {
-            return new Settings(folder, aplomb, List.of(), _ -> {});
+        public static Settings of(Path directory, Path aplomb) {
+            return new Settings(directory, aplomb, List.of(), _ -> {});
         }
     }
 
@@ -67,15 +67,15 @@ public final class Lab implements AutoCloseable {
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
                         withoutLoopback(topology),
-                        new Wiring.Bridges(Cables.lay(topology.networks().size())))
-                .started(settings);
+                        new Wiring.Bridges(Cables.create(topology.networks().size())))
+                .start(settings);
     }
 
     /** Starts the lab without networks: each machine gets loopback addresses, and services that need a real network are omitted. @param reason a message explaining why there are no networks */
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
         LoopbackWiring wiring = LoopbackWiring.reserve(topology, reason);
-        return new Lab(wiring.topology(), wiring).started(settings);
+        return new Lab(wiring.topology(), wiring).start(settings);
     }
 
     /** Removes the substitute services that run only in loopback mode. */
@@ -83,10 +83,10 @@ public final class Lab implements AutoCloseable {
         return topology.withServices(service -> service.runs() != Runs.ON_LOOPBACK);
     }
 
-    private Lab started(Settings settings) throws IOException {
+    private Lab start(Settings settings) throws IOException {
         try {
             for (MachinePlan plan : topology.machines()) {
-                machines.put(plan.name(), furnished(plan, settings));
+                machines.put(plan.name(), provision(plan, settings));
             }
             for (LabMachine machine : machines()) {
                 machine.boot();
@@ -103,13 +103,13 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Creates a powered-off machine and populates its disk. */
-    private LabMachine furnished(MachinePlan plan, Settings settings) throws IOException {
+    private LabMachine provision(MachinePlan plan, Settings settings) throws IOException {
         List<String> addresses = new ArrayList<>();
         for (Entry<String, IpNetwork> network : topology.networks().entrySet()) {
             IpAddress address = plan.addresses().get(network.getKey());
             addresses.add(address == null ? "" : address + "/" + network.getValue().prefixBits());
         }
-        Path disk = settings.folder().resolve(plan.name());
+        Path disk = settings.directory().resolve(plan.name());
         new FileSource.Text(topology.hostsFile()).copyTo(disk.resolve("root/etc/hosts"));
         for (PlacedFile file : plan.files()) {
             file.source().copyTo(disk.resolve("root" + file.path()));
@@ -123,7 +123,7 @@ public final class Lab implements AutoCloseable {
                 wiring.machine(plan, machines.size() + 1, disk, settings.layers(), addresses);
         machine.setVariable(
                 SHARED_DISK,
-                Files.createDirectories(settings.folder().resolve("shared-disk")).toString());
+                Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
         plan.services().forEach(machine.services()::add);
         return machine;
     }
@@ -150,16 +150,16 @@ public final class Lab implements AutoCloseable {
 
     /** Disconnects a machine from all networks. */
     public void isolate(LabMachine machine) throws IOException {
-        note(wiring.isolate(machine));
+        recordFault(wiring.isolate(machine));
     }
 
-    private void note(Trouble trouble) {
-        troubles.removeIf(each -> each.text().equals(trouble.text()));
-        troubles.add(trouble);
+    private void recordFault(Fault fault) {
+        faults.removeIf(each -> each.text().equals(fault.text()));
+        faults.add(fault);
     }
 
-    private void note(String trouble) {
-        note(new Trouble(trouble, () -> true));
+    private void recordFault(String fault) {
+        recordFault(new Fault(fault, () -> true));
     }
 
     /** Disconnects a machine from one network. */
@@ -168,28 +168,28 @@ public final class Lab implements AutoCloseable {
                 machine.networks().contains(network),
                 "%s has no cable of '%s'".formatted(machine.name(), networkName(network)));
         wiring.cables().unplug(network, machine.number());
-        note("%s's cable of '%s' is out".formatted(machine.name(), networkName(network)));
+        recordFault("%s's cable of '%s' is out".formatted(machine.name(), networkName(network)));
     }
 
     /** Drops frames from one machine to another on all networks. The reverse direction is unaffected. */
-    public void loseFrames(LabMachine from, LabMachine to) throws IOException {
+    public void dropFrames(LabMachine from, LabMachine to) throws IOException {
         for (int network : from.networks()) {
-            loseFrames(from, to, network);
+            dropFrames(from, to, network);
         }
     }
 
     /** Drops frames from one machine to another on one network. The reverse direction is unaffected. */
-    public void loseFrames(LabMachine from, LabMachine to, int network) throws IOException {
-        wiring.cables().loseFrames(network, from.number(), to.number());
-        note(
+    public void dropFrames(LabMachine from, LabMachine to, int network) throws IOException {
+        wiring.cables().dropFrames(network, from.number(), to.number());
+        recordFault(
                 "what %s sends to %s on '%s' is lost"
                         .formatted(from.name(), to.name(), networkName(network)));
     }
 
     /** Partitions two machines from each other; all others can still reach both. */
     public void cut(LabMachine one, LabMachine other) throws IOException {
-        loseFrames(one, other);
-        loseFrames(other, one);
+        dropFrames(one, other);
+        dropFrames(other, one);
     }
 
     /** Delays every frame to and from a machine, replacing any earlier delay. */
@@ -198,14 +198,14 @@ public final class Lab implements AutoCloseable {
             wiring.cables().slow(network, machine.number(), delay);
         }
         String slow = machine.name() + " is slow: ";
-        var _ = troubles.removeIf(each -> each.text().startsWith(slow));
-        note("%severy frame takes %d ms longer, each way".formatted(slow, delay.toMillis()));
+        var _ = faults.removeIf(each -> each.text().startsWith(slow));
+        recordFault("%severy frame takes %d ms longer, each way".formatted(slow, delay.toMillis()));
     }
 
     /** Removes all network faults: unplugged cables, dropped frames and delays. */
     public void heal() throws IOException {
         wiring.heal();
-        troubles.clear();
+        faults.clear();
     }
 
     /** Returns the names of the machines that currently hold an address, either their own or a virtual IP. */
@@ -214,10 +214,10 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Returns descriptions of the active network faults. */
-    public List<String> troubles() {
-        return troubles.stream()
-                .filter(each -> each.lasts().getAsBoolean())
-                .map(Trouble::text)
+    public List<String> faults() {
+        return faults.stream()
+                .filter(each -> each.active().getAsBoolean())
+                .map(Fault::text)
                 .toList();
     }
 
@@ -244,7 +244,7 @@ public final class Lab implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (LabMachine machine : machines()) {
-            machine.end();
+            machine.terminate();
         }
         wiring.close();
     }

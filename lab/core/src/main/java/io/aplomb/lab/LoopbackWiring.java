@@ -1,11 +1,11 @@
 package io.aplomb.lab;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.lab.loopback.FullQueues;
+import io.aplomb.lab.loopback.AcceptQueueFiller;
 import io.aplomb.lab.loopback.LoopbackBlocks;
 import io.aplomb.lab.loopback.LoopbackTopology;
 import io.aplomb.lab.loopback.LoopbackTopology.Shared;
-import io.aplomb.lab.loopback.MachineText;
+import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.lab.loopback.SharedAddress;
 import io.aplomb.lab.loopback.TextFiles;
 import io.aplomb.lab.machine.LabMachine;
@@ -33,7 +33,7 @@ final class LoopbackWiring implements Wiring {
     private final Map<String, LabMachine> machines = new ConcurrentHashMap<>();
 
     /** The filled accept queues of isolated machines, by machine name. */
-    private final Map<String, FullQueues> queues = new ConcurrentHashMap<>();
+    private final Map<String, AcceptQueueFiller> queues = new ConcurrentHashMap<>();
 
     private LoopbackWiring(LoopbackBlocks blocks, Topology topology) {
         this.blocks = blocks;
@@ -41,9 +41,9 @@ final class LoopbackWiring implements Wiring {
     }
 
     /** Reserves loopback addresses for a topology. @param reason a message explaining why there are no networks */
-    static LoopbackWiring reserve(Topology written, String reason) throws IOException {
-        LoopbackBlocks blocks = LoopbackBlocks.reserve(written.networks().values());
-        LoopbackTopology plan = new LoopbackTopology(written, blocks.map());
+    static LoopbackWiring reserve(Topology original, String reason) throws IOException {
+        LoopbackBlocks blocks = LoopbackBlocks.reserve(original.networks().values());
+        LoopbackTopology plan = new LoopbackTopology(original, blocks.map());
         LoopbackWiring wiring = new LoopbackWiring(blocks, plan.adapted(reason));
         try {
             for (Shared each : plan.shared()) {
@@ -66,9 +66,9 @@ final class LoopbackWiring implements Wiring {
             MachinePlan plan, int number, Path disk, List<Path> layers, List<String> addresses)
             throws IOException {
         Path root = disk.resolve("root");
-        MachineText text = new MachineText(blocks.map(), topology, plan, root);
+        LoopbackRewriter text = new LoopbackRewriter(blocks.map(), topology, plan, root);
         for (PlacedFile file : plan.files()) {
-            TextFiles.rewrite(Path.of(root + file.path()), text::text);
+            TextFiles.rewrite(Path.of(root + file.path()), text::rewrite);
         }
         LabMachine machine = LabMachine.onLoopback(plan.name(), number, disk, text, addresses);
         machines.put(plan.name(), machine);
@@ -82,31 +82,31 @@ final class LoopbackWiring implements Wiring {
 
     /** Simulates an unplugged cable by suspending the machine and filling its accept queues. */
     @Override
-    public Trouble isolate(LabMachine machine) throws IOException {
+    public Fault isolate(LabMachine machine) throws IOException {
         if (!machine.isOn()) {
             throw new IOException(machine.name() + " is off and already unreachable");
         }
         machine.signalAll(Signal.STOP);
-        reopen(machine.name());
-        queues.put(machine.name(), FullQueues.at(places(machine)));
-        return new Trouble(
+        releaseQueues(machine.name());
+        queues.put(machine.name(), AcceptQueueFiller.at(listenAddresses(machine)));
+        return new Fault(
                 machine.name() + " is cut off: it is suspended, because this lab has no cables",
                 machine::isFrozen);
     }
 
-    private static List<InetSocketAddress> places(LabMachine machine) throws IOException {
-        List<InetSocketAddress> places = new ArrayList<>();
+    private static List<InetSocketAddress> listenAddresses(LabMachine machine) throws IOException {
+        List<InetSocketAddress> listenAddresses = new ArrayList<>();
         InetAddress address = InetAddress.getByName(machine.address());
         for (LabService service : machine.services().all()) {
             service.plan()
                     .ready()
-                    .ifPresent(ready -> places.add(new InetSocketAddress(address, ready.port())));
+                    .ifPresent(ready -> listenAddresses.add(new InetSocketAddress(address, ready.port())));
         }
-        return places;
+        return listenAddresses;
     }
 
-    private void reopen(String machine) throws IOException {
-        FullQueues full = queues.remove(machine);
+    private void releaseQueues(String machine) throws IOException {
+        AcceptQueueFiller full = queues.remove(machine);
         if (full != null) {
             full.close();
         }
@@ -115,7 +115,7 @@ final class LoopbackWiring implements Wiring {
     @Override
     public void heal() throws IOException {
         for (String name : List.copyOf(queues.keySet())) {
-            reopen(name);
+            releaseQueues(name);
             LabMachine machine = machines.get(name);
             if (machine != null && machine.isFrozen()) {
                 machine.signalAll(Signal.CONT);
@@ -139,13 +139,13 @@ final class LoopbackWiring implements Wiring {
             }
         }
         return machines.stream()
-                .filter(machine -> machine.services().all().stream().anyMatch(s -> has(s, address)))
+                .filter(machine -> machine.services().all().stream().anyMatch(s -> listensOn(s, address)))
                 .map(LabMachine::name)
                 .toList();
     }
 
     /** Returns whether the service is running and listens on the address. */
-    private static boolean has(LabService service, IpAddress address) {
+    private static boolean listensOn(LabService service, IpAddress address) {
         return service.isAlive()
                 && service.plan()
                         .ready()
@@ -157,7 +157,7 @@ final class LoopbackWiring implements Wiring {
     @Override
     public void close() throws IOException {
         for (String machine : queues.keySet()) {
-            reopen(machine);
+            releaseQueues(machine);
         }
         for (SharedAddress each : shared) {
             each.close();

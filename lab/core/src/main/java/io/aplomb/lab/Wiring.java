@@ -19,11 +19,11 @@ sealed interface Wiring extends Closeable permits Wiring.Bridges, LoopbackWiring
             MachinePlan plan, int number, Path disk, List<Path> layers, List<String> addresses)
             throws IOException;
 
-    /** An injected fault. @param text a description for the user @param lasts whether the fault is still active */
-    record Trouble(String text, BooleanSupplier lasts) {}
+    /** An injected fault. @param text a description for the user @param active whether the fault is still active */
+    record Fault(String text, BooleanSupplier active) {}
 
     /** Blocks all traffic to and from a machine. */
-    Trouble isolate(LabMachine machine) throws IOException;
+    Fault isolate(LabMachine machine) throws IOException;
 
     /** Removes all injected faults. */
     void heal() throws IOException;
@@ -47,11 +47,11 @@ sealed interface Wiring extends Closeable permits Wiring.Bridges, LoopbackWiring
         }
 
         @Override
-        public Trouble isolate(LabMachine machine) throws IOException {
+        public Fault isolate(LabMachine machine) throws IOException {
             for (int network : machine.networks()) {
                 cables.unplug(network, machine.number());
             }
-            return new Trouble(machine.name() + " is cut off: its cables are out", () -> true);
+            return new Fault(machine.name() + " is cut off: its cables are out", () -> true);
         }
 
         @Override

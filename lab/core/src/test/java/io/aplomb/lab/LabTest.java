@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.topology.Topologies;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,10 +38,10 @@ final class LabTest {
     private static final int LIMIT_MS = 3_000;
     private static final int DELAY_MS = 500;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static void needsNetworks() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         for (String tool : List.of("ip", "nft", "nsenter", "unshare")) {
             var _ = RequiredTool.path(tool);
         }
@@ -49,8 +49,8 @@ final class LabTest {
 
     private Lab up(String topology) throws IOException {
         needsNetworks();
-        Path file = Files.writeString(folder.resolve("two.yaml"), topology);
-        Path disks = Files.createDirectory(folder.resolve("disks"));
+        Path file = Files.writeString(directory.resolve("two.yaml"), topology);
+        Path disks = Files.createDirectory(directory.resolve("disks"));
         return Lab.up(Topologies.load(file.toString()), Settings.of(disks, Path.of("/bin/true")));
     }
 
@@ -58,7 +58,7 @@ final class LabTest {
     void machine_keepsItsDiskWhenItsPowerIsCut() throws Exception {
         try (Lab lab = up(TWO)) {
             LabMachine a = lab.machine("a");
-            assertThat(a.must("hostname")).isEqualTo("a\n");
+            assertThat(a.runChecked("hostname")).isEqualTo("a\n");
             assertThat(Files.readString(a.services().all().getFirst().logFile()))
                     .isEqualTo("hello");
             long before = a.init();
@@ -66,7 +66,7 @@ final class LabTest {
             assertThat(Path.of("/proc/" + before)).doesNotExist();
             assertThatThrownBy(() -> a.run("true")).hasMessage("a is off");
             a.boot();
-            assertThat(a.must("cat", "/var/boots").lines()).hasSize(2);
+            assertThat(a.runChecked("cat", "/var/boots").lines()).hasSize(2);
             assertThat(Path.of("/var/boots")).doesNotExist();
         }
     }
@@ -77,7 +77,7 @@ final class LabTest {
             try (ServerSocket server = lab.machine("a").call(() -> new ServerSocket(7, 1))) {
                 assertThat(connectMs(lab.machine("b"))).isLessThan(2 * DELAY_MS);
                 lab.slow(lab.machine("a"), Duration.ofMillis(DELAY_MS));
-                assertThat(lab.troubles()).hasSize(1);
+                assertThat(lab.faults()).hasSize(1);
                 // The delay applies in both directions; a busy host only adds to it.
                 assertThat(connectMs(lab.machine("b"))).isGreaterThanOrEqualTo(2 * DELAY_MS);
                 lab.heal();
@@ -129,40 +129,40 @@ final class LabTest {
         for (String tool : List.of("python3", "curl", "pgrep", "setsid")) {
             var _ = RequiredTool.path(tool);
         }
-        Path file = Files.writeString(folder.resolve("pages.yaml"), PAGES);
-        Path disks = Files.createDirectory(folder.resolve("disks"));
+        Path file = Files.writeString(directory.resolve("pages.yaml"), PAGES);
+        Path disks = Files.createDirectory(directory.resolve("disks"));
         Settings settings = Settings.of(disks, Path.of("/bin/true"));
         String[] ask = {"curl", "-sS", "http://www.example.org:8000/"};
         LabMachine a;
         try (Lab lab = Lab.onLoopback(Topologies.load(file.toString()), settings, "a test")) {
             a = lab.machine("a");
             LabMachine b = lab.machine("b");
-            assertThat(b.must(ask)).isEqualTo("a\n");
+            assertThat(b.runChecked(ask)).isEqualTo("a\n");
             assertThat(lab.holders(lab.topology().hosts().values().iterator().next()))
                     .containsExactly("a");
-            assertThat(a.must("pgrep", "python3").lines()).hasSize(1);
+            assertThat(a.runChecked("pgrep", "python3").lines()).hasSize(1);
             assertThat(lab.topology().leftOut().toString()).contains("a/vrrp, b/vrrp", "a test");
 
             lab.isolate(a);
-            assertThat(b.must(ask)).isEqualTo("b\n");
+            assertThat(b.runChecked(ask)).isEqualTo("b\n");
             assertThat(b.run(CONNECT).output()).as("as behind a pulled cable").isEqualTo("never");
-            assertThat(lab.troubles()).hasSize(1);
+            assertThat(lab.faults()).hasSize(1);
             lab.heal();
-            assertThat(b.must(ask)).isEqualTo("a\n");
+            assertThat(b.runChecked(ask)).isEqualTo("a\n");
 
             a.powerOff();
             assertThat(a.processes()).isEmpty();
-            assertThat(b.must(ask)).isEqualTo("b\n");
+            assertThat(b.runChecked(ask)).isEqualTo("b\n");
             a.boot();
             a.services().awaitReady();
-            assertThat(b.must(ask)).isEqualTo("a\n");
+            assertThat(b.runChecked(ask)).isEqualTo("a\n");
             assertThatThrownBy(() -> lab.cut(a, b)).hasMessageContaining("no cables");
         }
         assertThat(a.processes()).isEmpty();
     }
 
     @Test
-    void serviceThatFails_leavesNothingAndSaysWhy() {
+    void failingService_tearsDownTheLabAndReportsWhy() {
         String broken = TWO.replace("exec sleep 1000", "{run: 'echo no luck; exit 3', ready: 80}");
         assertThatThrownBy(() -> up(broken))
                 .hasMessageContaining("b/idle has ended")

@@ -36,7 +36,7 @@ class AdministratorsDayTest {
     private static final int LIMIT_S = 60;
     private static final Pattern PLACE = Pattern.compile("The console is at (\\S+)");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final List<Closeable> open = new ArrayList<>();
     private Browser client;
@@ -55,19 +55,19 @@ class AdministratorsDayTest {
         open.add(Origin.listening("web1", "127.0.0.1", web1Port, null));
         web2 = Origin.listening("web2", "127.0.0.1", web2Port, null);
         open.add(() -> web2.close());
-        browser = Chromium.start(folder.resolve("browser"));
+        browser = Chromium.start(directory.resolve("browser"));
         open.add(browser::close);
 
-        Path balancer = folder.resolve("haproxy.cfg");
+        Path balancer = directory.resolve("haproxy.cfg");
         var _ = Files.writeString(balancer, configuration(web1Port));
-        Path monitor = folder.resolve("mon.cf");
+        Path monitor = directory.resolve("mon.cf");
         var _ = Files.writeString(monitor, monitoring());
         var _ =
                 launch(
                         "proxy",
                         "-db",
                         "-p",
-                        folder.resolve("proxy.pid").toString(),
+                        directory.resolve("proxy.pid").toString(),
                         "-f",
                         balancer.toString());
         var _ = launch("mon", monitor.toString());
@@ -103,7 +103,7 @@ class AdministratorsDayTest {
                 period wd {Sun-Sat}
                     alert file.alert %s
         """
-                .formatted(web2Port, folder.resolve("alerts"));
+                .formatted(web2Port, directory.resolve("alerts"));
     }
 
     @AfterEach
@@ -117,13 +117,13 @@ class AdministratorsDayTest {
     @Test
     void day_isManagedFromTheConsole() throws Exception {
         logIn();
-        seeServerDie();
+        observeServerFailure();
         readTimeline();
         drain();
         applyAndRollBack();
         readAvailability();
         addAndDeleteByScript();
-        seeBalancerDie();
+        observeBalancerFailure();
         assertThat(browser.problems()).isEmpty();
     }
 
@@ -131,14 +131,14 @@ class AdministratorsDayTest {
         browser.go(console);
         browser.await("Token");
         browser.problems(); // the page's initial session query was refused
-        Path token = folder.resolve("state/console/admin-token");
+        Path token = directory.resolve("state/console/admin-token");
         browser.fill("input[name=token]", Files.readString(token).strip());
         browser.press("Log in");
         browser.await("All is well");
         browser.await("shop");
     }
 
-    private void seeServerDie() throws IOException {
+    private void observeServerFailure() throws IOException {
         web2.close();
         browser.await("shop/web2 is down; 1 of 2 servers are up");
         browser.await("web/second is down");
@@ -208,7 +208,7 @@ class AdministratorsDayTest {
     }
 
     private void post(String path, String json) throws Exception {
-        String token = Files.readString(folder.resolve("state/console/admin-token")).strip();
+        String token = Files.readString(directory.resolve("state/console/admin-token")).strip();
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(console).resolve("/api/v1/" + path))
                         .header("Authorization", "Bearer " + token)
@@ -216,15 +216,15 @@ class AdministratorsDayTest {
                         .POST(HttpRequest.BodyPublishers.ofString(json))
                         .build();
         try (HttpClient script = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     script.send(request, HttpResponse.BodyHandlers.ofString());
-            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         }
     }
 
-    private void seeBalancerDie() throws IOException {
+    private void observeBalancerFailure() throws IOException {
         browser.press("Platform");
-        long pid = Long.parseLong(Files.readString(folder.resolve("proxy.pid")).strip());
+        long pid = Long.parseLong(Files.readString(directory.resolve("proxy.pid")).strip());
         assertThat(ProcessHandle.of(pid).orElseThrow().destroyForcibly()).isTrue();
         browser.await("The proxy process on alone has died");
         browser.await("No load balancer is running");
@@ -258,12 +258,12 @@ class AdministratorsDayTest {
     private Path launch(String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(Launcher.built().toString()));
         command.addAll(List.of(words));
-        Path log = folder.resolve(words[0] + ".log");
+        Path log = directory.resolve(words[0] + ".log");
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("APLOMB_STATE", folder.resolve("state").toString());
-        builder.environment().put("APLOMB_RUN", folder.resolve("run").toString());
+        builder.environment().put("APLOMB_STATE", directory.resolve("state").toString());
+        builder.environment().put("APLOMB_RUN", directory.resolve("run").toString());
         builder.environment().put("APLOMB_NODE", "alone");
-        builder.environment().put("APLOMB_EVENTS", folder.resolve("events").toString());
+        builder.environment().put("APLOMB_EVENTS", directory.resolve("events").toString());
         Process process = builder.redirectOutput(log.toFile()).start();
         open.add(
                 () -> {

@@ -23,7 +23,7 @@ class ArchitectureTest {
     private static final String ROOT = "io.aplomb.";
 
     /** The modules that each module may depend on. */
-    private static final Map<String, Set<String>> ARROWS =
+    private static final Map<String, Set<String>> ALLOWED_DEPENDENCIES =
             Map.ofEntries(
                     entry("base", Set.of()),
                     entry("http", Set.of("base")),
@@ -62,12 +62,12 @@ class ArchitectureTest {
                     .importPackages("io.aplomb");
 
     @Test
-    void modules_nameOnlyThoseBelowThem() {
-        List<String> wrong = new ArrayList<>();
+    void modules_dependOnlyOnLowerModules() {
+        List<String> violations = new ArrayList<>();
         Set<String> seen = new TreeSet<>();
         for (JavaClass origin : CLASSES) {
             String from = module(origin);
-            if (!ARROWS.containsKey(from)) {
+            if (!ALLOWED_DEPENDENCIES.containsKey(from)) {
                 continue;
             }
             seen.add(from);
@@ -77,15 +77,15 @@ class ArchitectureTest {
                                 String to = module(dependency.getTargetClass());
                                 if (!to.isEmpty()
                                         && !to.equals(from)
-                                        && !ARROWS.get(from).contains(to)) {
-                                    wrong.add(dependency.getDescription());
+                                        && !ALLOWED_DEPENDENCIES.get(from).contains(to)) {
+                                    violations.add(dependency.getDescription());
                                 }
                             });
         }
         assertThat(seen)
                 .as("modules on the class path")
                 .contains("base", "http", "model", "vrrp", "linux", "proxy", "app");
-        assertThat(wrong).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test

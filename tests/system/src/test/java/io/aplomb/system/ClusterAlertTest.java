@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.HookReceiver;
-import io.aplomb.system.cluster.LivingCluster;
+import io.aplomb.system.cluster.ClusterUnderLoad;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,51 +24,51 @@ class ClusterAlertTest {
     private static final int PORT = 8080;
     private static final Pattern LEADER = Pattern.compile("Current DC: (\\w+)");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /** One invocation of the script. */
     private record Call(long number, String what) {}
 
     @Test
-    void machineDies_eventsAreToldOnce_andOneCauseIsOneAlarm() throws Exception {
+    void machineDies_eventsAreReportedOnce_andOneCauseIsOneAlarm() throws Exception {
         try (ClusterLab lab =
                         ClusterLab.boot(
-                                folder,
+                                directory,
                                 Launcher.built(),
                                 List.of("n1", "n2", "n3"),
                                 List.of("192.168.1."));
-                HookReceiver hooks = lab.takeHooks(PORT);
-                LivingCluster cluster = LivingCluster.form(lab)) {
+                HookReceiver hooks = lab.receiveWebhooks(PORT);
+                ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
             for (LabMachine machine : lab.machines()) {
-                placeScript(machine);
+                installScript(machine);
             }
             LabMachine first = lab.machines().getFirst();
-            lab.tell(first, "alert", "create", "id=script", "path=" + SCRIPT);
-            lab.tell(first, "alert", "create", "id=hook", "path=aplomb:webhook");
+            lab.runOrFail(first, "alert", "create", "id=script", "path=" + SCRIPT);
+            lab.runOrFail(first, "alert", "create", "id=hook", "path=aplomb:webhook");
             String url = "value=http://192.168.1.200:%d/".formatted(PORT);
-            lab.tell(first, "alert", "recipient", "add", "hook", url);
+            lab.runOrFail(first, "alert", "recipient", "add", "hook", url);
 
             LabMachine leader = leader(lab);
-            die(cluster, hooks, leader);
+            killMachine(cluster, hooks, leader);
             LabMachine follower = cluster.others(leader(lab)).getFirst();
-            die(cluster, hooks, follower);
+            killMachine(cluster, hooks, follower);
         }
     }
 
     private static LabMachine leader(ClusterLab lab) throws Exception {
-        Matcher named = LEADER.matcher(lab.tell(lab.machines().getFirst(), "status"));
+        Matcher named = LEADER.matcher(lab.runOrFail(lab.machines().getFirst(), "status"));
         assertThat(named.find()).isTrue();
         return lab.machine(named.group(1));
     }
 
-    private static void placeScript(LabMachine machine) throws Exception {
+    private static void installScript(LabMachine machine) throws Exception {
         // accessible to whichever user runs the script
-        machine.must("mkdir", "-m", "777", "/run/alerts");
+        machine.runChecked("mkdir", "-m", "777", "/run/alerts");
         String line =
                 "echo $CRM_alert_node_sequence $CRM_alert_kind $CRM_alert_node $CRM_alert_rsc"
                         + " $CRM_alert_task $CRM_alert_desc >> "
                         + CALLS;
-        machine.must(
+        machine.runChecked(
                 "sh",
                 "-c",
                 "printf '#!/bin/sh\\n%%s\\n' '%s' > %s && chmod 755 %s && touch %s && chmod 666 %s"
@@ -94,7 +94,7 @@ class ClusterAlertTest {
         return calls;
     }
 
-    private static void die(LivingCluster cluster, HookReceiver hooks, LabMachine machine)
+    private static void killMachine(ClusterUnderLoad cluster, HookReceiver hooks, LabMachine machine)
             throws Exception {
         ClusterLab lab = cluster.lab();
         long before = calls(lab).stream().mapToLong(Call::number).max().orElse(0);
@@ -103,16 +103,16 @@ class ClusterAlertTest {
         lab.await(
                 "the alarm", () -> hooks.bodies().stream().skip(posted).anyMatch(isAlarm(machine)));
         lab.bootAgain(machine);
-        placeScript(machine);
-        cluster.awaitWell();
+        installScript(machine);
+        cluster.awaitHealthy();
         String recovered = "recovered: node %s is back online".formatted(machine.name());
         lab.await(
                 "the end of the alarm",
                 () -> hooks.bodies().stream().skip(posted).anyMatch(has(recovered)));
 
-        List<Call> told = calls(lab).stream().filter(call -> call.number() > before).toList();
-        assertThat(told).extracting(Call::number).doesNotHaveDuplicates();
-        assertThat(told)
+        List<Call> reported = calls(lab).stream().filter(call -> call.number() > before).toList();
+        assertThat(reported).extracting(Call::number).doesNotHaveDuplicates();
+        assertThat(reported)
                 .extracting(Call::what)
                 .containsOnlyOnce(
                         "node %s lost".formatted(machine.name()),

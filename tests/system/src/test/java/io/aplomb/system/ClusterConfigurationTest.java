@@ -10,20 +10,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the configuration is linearizable. Clients on all machines read and change it through the daemons' sockets while leaders are killed and partitioned, and the recorded history is then checked. Each step waits for an observable condition, so timing affects coverage but not correctness. */
 class ClusterConfigurationTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void configuration_underKillsAndPartitions_isLinearizable() throws Exception {
         try (ClusterLab lab =
                         ClusterLab.boot(
-                                folder,
+                                directory,
                                 Launcher.built(),
                                 List.of("n1", "n2", "n3"),
                                 List.of("192.168.1.", "192.168.2."));
                 ConfiguredCluster cluster = ConfiguredCluster.form(lab)) {
             cluster.awaitChanges(lab.machines(), 20);
             leaderKilled(lab, cluster);
-            leaderHearsOneOnly(lab, cluster);
+            leaderReceivesFromOneOnly(lab, cluster);
             leaderKilled(lab, cluster);
             leaderCutOff(lab, cluster);
             cluster.assertLinearizable();
@@ -35,18 +35,18 @@ class ClusterConfigurationTest {
         lab.daemon(leader).kill();
         cluster.awaitChanges(cluster.others(leader), 10);
         lab.startDaemon(leader);
-        cluster.awaitReadings();
+        cluster.awaitReads();
     }
 
-    private static void leaderHearsOneOnly(ClusterLab lab, ConfiguredCluster cluster)
+    private static void leaderReceivesFromOneOnly(ClusterLab lab, ConfiguredCluster cluster)
             throws Exception {
         LabMachine leader = cluster.leader();
-        LabMachine unheard = cluster.others(leader).getFirst();
-        lab.loseFrames(leader, unheard);
-        lab.loseFrames(unheard, leader);
+        LabMachine muted = cluster.others(leader).getFirst();
+        lab.loseFrames(leader, muted);
+        lab.loseFrames(muted, leader);
         cluster.awaitChanges(lab.machines(), 10);
         lab.heal();
-        cluster.awaitReadings();
+        cluster.awaitReads();
     }
 
     /** Isolates the leader long enough for it to report that it cannot serve requests. */
@@ -56,6 +56,6 @@ class ClusterConfigurationTest {
         cluster.awaitChanges(cluster.others(leader), 10);
         cluster.awaitFailure(leader);
         lab.heal();
-        cluster.awaitReadings();
+        cluster.awaitReads();
     }
 }

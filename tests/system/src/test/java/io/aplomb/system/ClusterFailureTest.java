@@ -3,7 +3,7 @@ package io.aplomb.system;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.system.cluster.LivingCluster;
+import io.aplomb.system.cluster.ClusterUnderLoad;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -19,26 +19,26 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 @TestInstance(Lifecycle.PER_CLASS)
 class ClusterFailureTest {
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
 
     private ClusterLab lab;
-    private LivingCluster cluster;
+    private ClusterUnderLoad cluster;
 
     @BeforeAll
     void form() throws Exception {
         lab =
                 ClusterLab.boot(
-                        folder,
+                        directory,
                         Launcher.built(),
                         List.of("n1", "n2", "n3"),
                         List.of("192.168.1.", "192.168.2."));
-        cluster = LivingCluster.form(lab);
+        cluster = ClusterUnderLoad.form(lab);
     }
 
     @BeforeEach
     void healthy() throws Exception {
-        cluster.awaitWell();
-        cluster.forgetGaps();
+        cluster.awaitHealthy();
+        cluster.resetGaps();
     }
 
     @AfterAll
@@ -51,7 +51,7 @@ class ClusterFailureTest {
         }
     }
 
-    private void tell(String event) throws Exception {
+    private void report(String event) throws Exception {
         System.out.println(event + ": " + cluster.gaps());
     }
 
@@ -60,9 +60,9 @@ class ClusterFailureTest {
         LabMachine holder = cluster.holder();
         holder.powerOff();
         cluster.awaitTakeover(holder);
-        tell("power cut");
+        report("power cut");
         lab.bootAgain(holder);
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
@@ -70,9 +70,9 @@ class ClusterFailureTest {
         LabMachine holder = cluster.holder();
         lab.daemon(holder).kill();
         cluster.awaitTakeover(holder);
-        tell("daemon killed");
+        report("daemon killed");
         lab.startDaemon(holder);
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
@@ -80,9 +80,9 @@ class ClusterFailureTest {
         LabMachine holder = cluster.holder();
         lab.daemon(holder).signal(Signal.STOP);
         cluster.awaitTakeover(holder);
-        tell("daemon stopped");
+        report("daemon stopped");
         lab.daemon(holder).signal(Signal.CONT);
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
@@ -90,74 +90,74 @@ class ClusterFailureTest {
         LabMachine holder = cluster.holder();
         lab.isolate(holder);
         cluster.awaitTakeover(holder);
-        tell("cut off");
+        report("cut off");
         lab.heal();
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
     void oneOfTwoNetworks_isEnough() throws Exception {
         LabMachine holder = cluster.holder();
         lab.unplug(holder, 1);
-        cluster.awaitWell();
-        tell("second network cut");
+        cluster.awaitHealthy();
+        report("second network cut");
         lab.heal();
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
-    void mutedMachine_isNeverSecond() throws Exception {
+    void machineThatCannotSend_neverRunsASecondCopy() throws Exception {
         LabMachine holder = cluster.holder();
         for (LabMachine other : cluster.others(holder)) {
             lab.loseFrames(holder, other);
         }
         cluster.awaitTakeover(holder);
-        tell("not heard by others");
+        report("not heard by others");
         lab.heal();
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
-    void deafMachine_isNeverSecond() throws Exception {
+    void machineThatCannotReceive_neverRunsASecondCopy() throws Exception {
         LabMachine holder = cluster.holder();
         for (LabMachine other : cluster.others(holder)) {
             lab.loseFrames(other, holder);
         }
         cluster.awaitTakeover(holder);
-        tell("receives nothing");
+        report("receives nothing");
         lab.heal();
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
-    void twoThatDoNotHearEachOther_stayWell() throws Exception {
+    void twoMachinesPartitionedFromEachOther_stayHealthy() throws Exception {
         LabMachine holder = cluster.holder();
         LabMachine other = cluster.others(holder).getFirst();
         lab.loseFrames(holder, other);
         lab.loseFrames(other, holder);
         lab.heal();
-        cluster.awaitWell();
+        cluster.awaitHealthy();
     }
 
     @Test
-    void allPowerCut_allComesBack() throws Exception {
+    void powerCutOfAllMachines_clusterRecovers() throws Exception {
         for (LabMachine machine : lab.machines()) {
             machine.powerOff();
         }
         for (LabMachine machine : lab.machines()) {
             lab.bootAgain(machine);
         }
-        cluster.awaitWell();
-        tell("all power cut");
+        cluster.awaitHealthy();
+        report("all power cut");
     }
 
     @Test
-    void daemonsRestartedOneAfterTheOther_stayWell() throws Exception {
+    void daemonsRestartedInTurn_stayHealthy() throws Exception {
         for (LabMachine machine : lab.machines()) {
             lab.daemon(machine).stop();
             lab.startDaemon(machine);
-            cluster.awaitWell();
+            cluster.awaitHealthy();
         }
-        tell("rolling restart");
+        report("rolling restart");
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.MarkerLog;
 import java.nio.file.Files;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests machines that join by themselves, networks that are added and removed, and recovery after losing the majority. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterMembersTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /** Forms a cluster of the first machines. The others run a daemon without a cluster. */
     private ClusterLab formed(int machines, int members) throws Exception {
         List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
         ClusterLab lab =
                 ClusterLab.boot(
-                        folder, Launcher.built(), names, List.of("192.168.1.", "192.168.2."));
+                        directory, Launcher.built(), names, List.of("192.168.1.", "192.168.2."));
         for (LabMachine machine : lab.machines()) {
             lab.startDaemon(machine);
             awaitDaemon(lab, machine);
@@ -34,36 +34,36 @@ class ClusterMembersTest {
             setup.addAll(List.of(machine.name(), "addr=" + machine.address()));
         }
         LabMachine first = lab.machine("n1");
-        lab.tell(first, setup.toArray(String[]::new));
-        lab.tell(first, "cluster", "start", "--all", "--wait=60");
+        lab.runOrFail(first, setup.toArray(String[]::new));
+        lab.runOrFail(first, "cluster", "start", "--all", "--wait=60");
         return lab;
     }
 
     private static void awaitDaemon(ClusterLab lab, LabMachine machine) throws Exception {
         lab.await(
                 "the daemon of " + machine.name(),
-                () -> lab.ask(machine, "cluster", "token").exitCode() == 0);
+                () -> lab.run(machine, "cluster", "token").exitCode() == 0);
     }
 
-    private static void awaitStatus(ClusterLab lab, LabMachine machine, String wanted)
+    private static void awaitStatus(ClusterLab lab, LabMachine machine, String expected)
             throws Exception {
         lab.await(
-                wanted + " on " + machine.name(),
-                () -> lab.ask(machine, "status").output().contains(wanted));
+                expected + " on " + machine.name(),
+                () -> lab.run(machine, "status").output().contains(expected));
     }
 
     @Test
-    void machineJoinsByItself_andANetworkMoreKeepsItThere() throws Exception {
+    void machineJoinsByItself_andASecondNetworkKeepsItConnected() throws Exception {
         try (ClusterLab lab = formed(3, 2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n3 = lab.machine("n3");
-            String token = lab.tell(n1, "cluster", "token").lines().findFirst().orElseThrow();
-            lab.tell(n3, "cluster", "join", n1.address(), "-p", token);
+            String token = lab.runOrFail(n1, "cluster", "token").lines().findFirst().orElseThrow();
+            lab.runOrFail(n3, "cluster", "join", n1.address(), "-p", token);
             awaitStatus(lab, n1, "Online: [ n1 n2 n3 ]");
-            Outcome again = lab.ask(n3, "cluster", "join", n1.address(), "-p", token);
+            ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
 
-            lab.tell(
+            lab.runOrFail(
                     n1,
                     "cluster",
                     "link",
@@ -74,115 +74,115 @@ class ClusterMembersTest {
             lab.await(
                     "the second network works",
                     () -> {
-                        String links = lab.tell(n3, "corosync-cfgtool", "-s");
+                        String links = lab.runOrFail(n3, "corosync-cfgtool", "-s");
                         return links.contains("LINK ID 1") && !links.contains("disconnected");
                     });
             lab.unplug(n3, 0);
             lab.await(
                     "the first one does not",
-                    () -> lab.tell(n3, "corosync-cfgtool", "-s").contains("disconnected"));
-            assertThat(lab.tell(n1, "status")).contains("Online: [ n1 n2 n3 ]");
+                    () -> lab.runOrFail(n3, "corosync-cfgtool", "-s").contains("disconnected"));
+            assertThat(lab.runOrFail(n1, "status")).contains("Online: [ n1 n2 n3 ]");
         }
     }
 
     @Test
-    void majorityIsGone_whatIsLeftGoesOn() throws Exception {
+    void majorityLost_remainingMachineContinues() throws Exception {
         try (ClusterLab lab = formed(3, 3)) {
             LabMachine n1 = lab.machine("n1");
-            lab.tell(n1, "property", "set", "stonith-enabled=false");
-            lab.tell(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
+            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
+            lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
             lab.machine("n2").powerOff();
             lab.machine("n3").powerOff();
             awaitStatus(lab, n1, "No quorum: 1 of 3 voters");
-            assertThat(lab.ask(n1, "quorum", "unblock", "--force").output())
+            assertThat(lab.run(n1, "quorum", "unblock", "--force").output())
                     .contains("aplomb cluster recover n1");
-            lab.tell(n1, "cluster", "stop", "--force");
-            assertThat(lab.ask(n1, "cluster", "recover", "n1", "n2", "--force").output())
+            lab.runOrFail(n1, "cluster", "stop", "--force");
+            assertThat(lab.run(n1, "cluster", "recover", "n1", "n2", "--force").output())
                     .contains("2 of 3 voters are a majority");
-            lab.tell(n1, "cluster", "recover", "n1", "--force");
-            lab.tell(n1, "cluster", "start", "--wait=60");
+            lab.runOrFail(n1, "cluster", "recover", "n1", "--force");
+            lab.runOrFail(n1, "cluster", "start", "--wait=60");
             awaitStatus(lab, n1, "Online: [ n1 ]");
-            lab.await("d runs", () -> lab.tell(n1, "status").contains("Started n1"));
+            lab.await("d runs", () -> lab.runOrFail(n1, "status").contains("Started n1"));
         }
     }
 
     @Test
-    void oneOfTwoNeverCame_theOtherGoesOnWhenAPersonSaysSo() throws Exception {
+    void oneOfTwoNeverStarts_theOtherContinuesOnOperatorCommand() throws Exception {
         try (ClusterLab lab = formed(2, 2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
-            lab.tell(n1, "property", "set", "stonith-enabled=false");
-            lab.tell(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
+            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
+            lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
             n1.powerOff();
             n2.powerOff();
             lab.bootAgain(n1);
             awaitDaemon(lab, n1);
-            lab.tell(n1, "cluster", "start");
+            lab.runOrFail(n1, "cluster", "start");
             awaitStatus(lab, n1, "No quorum: 1 of 2 voters");
-            assertThat(lab.ask(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
-            lab.tell(n1, "quorum", "unblock", "--force");
-            lab.await("d runs", () -> lab.tell(n1, "status").contains("Started n1"));
+            assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
+            lab.runOrFail(n1, "quorum", "unblock", "--force");
+            lab.await("d runs", () -> lab.runOrFail(n1, "status").contains("Started n1"));
 
             lab.bootAgain(n2);
             awaitDaemon(lab, n2);
-            lab.tell(n2, "cluster", "start");
+            lab.runOrFail(n2, "cluster", "start");
             awaitStatus(lab, n2, "Online: [ n1 n2 ]");
         }
     }
 
     /** Each machine ran alone while the other was off. The second one's changes win. */
     @Test
-    void bothWentOnAlone_theFirstOneRunsNothingUntilTheyMeet_andGivesWay() throws Exception {
+    void bothRanAlone_theFirstRunsNothingUntilTheyReconnect_andYields() throws Exception {
         try (ClusterLab lab = formed(2, 2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));
-            lab.tell(n1, "property", "set", "stonith-enabled=false");
-            lab.tell(n1, "resource", "create", "m", "ocf:aplomb:Marker", log.parameter());
+            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
+            lab.runOrFail(n1, "resource", "create", "m", "ocf:aplomb:Marker", log.parameter());
             n1.powerOff();
             awaitStatus(lab, n2, "No quorum: 1 of 2 voters");
-            lab.tell(n2, "quorum", "unblock", "--force");
+            lab.runOrFail(n2, "quorum", "unblock", "--force");
             awaitMarker(lab, log, n2);
             n2.powerOff();
             lab.bootAgain(n1);
             awaitDaemon(lab, n1);
-            lab.tell(n1, "cluster", "start");
+            lab.runOrFail(n1, "cluster", "start");
             awaitStatus(lab, n1, "No quorum: 1 of 2 voters");
-            lab.tell(n1, "quorum", "unblock", "--force");
+            lab.runOrFail(n1, "quorum", "unblock", "--force");
             awaitMarker(lab, log, n1);
-            lab.tell(n1, "resource", "create", "later", "ocf:pacemaker:Dummy");
+            lab.runOrFail(n1, "resource", "create", "later", "ocf:pacemaker:Dummy");
 
             lab.bootAgain(n2);
             lab.isolate(n2);
             awaitDaemon(lab, n2);
-            lab.tell(n2, "cluster", "start");
+            lab.runOrFail(n2, "cluster", "start");
             awaitStatus(lab, n2, "n1 may have continued on its own since");
             awaitStatus(lab, n2, "aplomb stonith confirm n1");
             lab.heal();
             awaitStatus(lab, n2, "Online: [ n1 n2 ]");
-            assertThat(lab.tell(n2, "resource", "config")).contains("later");
+            assertThat(lab.runOrFail(n2, "resource", "config")).contains("later");
             assertThat(log.violations("m")).as(lab.logs()).isEmpty();
         }
     }
 
     private static void awaitMarker(ClusterLab lab, MarkerLog log, LabMachine on) throws Exception {
-        int moment = log.length();
+        int logPosition = log.length();
         lab.await(
                 "m is active on " + on.name(),
-                () -> log.activeSince(moment, "m").equals(Optional.of(on.name())));
+                () -> log.activeSince(logPosition, "m").equals(Optional.of(on.name())));
     }
 
     @Test
-    void watchdogsOfAllNodes_areToldOf() throws Exception {
+    void watchdogsOfAllNodes_areReported() throws Exception {
         try (ClusterLab lab = formed(2, 2)) {
             LabMachine n1 = lab.machine("n1");
             Path dog = Files.createFile(lab.shared().resolve("dog"));
-            lab.tell(n1, "property", "set", "watchdog-device=" + dog, "lease-time=2s");
+            lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog, "lease-time=2s");
             lab.await(
-                    "both feed it", () -> lab.tell(n1, "property").contains("have-watchdog: true"));
-            lab.tell(n1, "property", "unset", "watchdog-device");
+                    "both feed it", () -> lab.runOrFail(n1, "property").contains("have-watchdog: true"));
+            lab.runOrFail(n1, "property", "unset", "watchdog-device");
             lab.await(
-                    "have-watchdog is false", () -> lab.tell(n1, "property").contains("have-watchdog: false"));
+                    "have-watchdog is false", () -> lab.runOrFail(n1, "property").contains("have-watchdog: false"));
             assertThat(Files.readString(dog)).contains("V");
         }
     }

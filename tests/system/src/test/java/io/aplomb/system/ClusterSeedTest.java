@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,29 +22,29 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterSeedTest {
     private static final Path SEEDS =
-            ProjectFolder.root().resolveSibling("shared").resolve("seed-configs");
+            ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
-    void seedsAreThere() {
+    void requireSeeds() {
         assumeTrue(Files.isDirectory(SEEDS), "the seed scripts are not beside the project");
     }
 
     private ClusterLab lab(String network, String first, String second) throws Exception {
         ClusterLab lab =
-                ClusterLab.boot(folder, Launcher.built(), List.of(first, second), List.of(network));
+                ClusterLab.boot(directory, Launcher.built(), List.of(first, second), List.of(network));
         for (LabMachine machine : lab.machines()) {
             lab.startDaemon(machine);
-            Path socket = machine.folder().resolve("state/admin.sock");
+            Path socket = machine.directory().resolve("state/admin.sock");
             lab.await("daemon of " + machine.name(), () -> machine.hasFile(socket));
         }
-        lab.tell(lab.machines().getFirst(), "links", links().toString());
+        lab.runOrFail(lab.machines().getFirst(), "links", links().toString());
         return lab;
     }
 
     private Path links() {
-        return folder.resolve("links");
+        return directory.resolve("links");
     }
 
     /** Runs a script line by line and returns the failed lines with their output. */
@@ -52,7 +52,7 @@ class ClusterSeedTest {
         Map<String, String> failures = new LinkedHashMap<>();
         for (String line : Files.readAllLines(SEEDS.resolve(script))) {
             String command = "PATH=%s:$PATH; %s".formatted(links(), line);
-            Outcome outcome = lab.machines().getFirst().run("sh", "-c", command);
+            ProgramResult outcome = lab.machines().getFirst().run("sh", "-c", command);
             if (outcome.exitCode() != 0) {
                 failures.put(line, outcome.output());
             }
@@ -77,7 +77,7 @@ class ClusterSeedTest {
     }
 
     @Test
-    void thesis_runsButForTheGroupOfNamesThatAreNot() throws Exception {
+    void thesis_runsExceptForTheGroupOfUndefinedResources() throws Exception {
         try (ClusterLab lab = lab("10.0.0.", "haproxy01", "haproxy02")) {
             Map<String, String> failures = failures(lab, "these.pcs.sh");
             assertThat(failures.keySet())

@@ -2,9 +2,9 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,27 +27,27 @@ class ConfigurationTest {
     private static final Pattern TIME =
             Pattern.compile("20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final int port = Ports.free();
 
     @Test
-    void sessionOfThePage_isWhatAPersonSees() throws Exception {
+    void documentedSession_matchesTheActualOutput() throws Exception {
         var _ = RequiredTool.path("curl");
-        Files.createSymbolicLink(folder.resolve("aplomb"), Launcher.built());
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         String text = DocumentedFile.text(PAGE, "haproxy.cfg").replace(PORT, "" + port);
         List<String> page = session();
-        try (RunningProxy proxy = RunningProxy.serving(folder, text, port, environment())) {
+        try (RunningProxy proxy = RunningProxy.serving(directory, text, port, environment())) {
             // The proxy serves clients before it opens its control socket.
-            Path desk = folder.resolve("run/proxy-" + proxy.process().pid() + ".sock");
-            Patience.await("its desk", () -> Files.exists(desk), desk::toString);
+            Path controlSocket = directory.resolve("run/proxy-" + proxy.process().pid() + ".sock");
+            Polling.await("its desk", () -> Files.exists(controlSocket), controlSocket::toString);
             StringBuilder seen = new StringBuilder();
             for (String line : page) {
                 if (line.startsWith(PROMPT)) {
                     seen.append(line).append('\n').append(run(line.substring(PROMPT.length())));
                 }
             }
-            assertThat(withoutTimes(likeAPage(seen.toString())))
+            assertThat(withoutTimes(normalizeWhitespace(seen.toString())))
                     .as(proxy.log())
                     .isEqualTo(withoutTimes(String.join("\n", page) + "\n"));
         }
@@ -56,7 +56,7 @@ class ConfigurationTest {
     /** Returns the lines of all the page's shell session blocks, in order. */
     private static List<String> session() throws IOException {
         return Pattern.compile("```\n(\\$ .*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(ProjectFolder.root().resolve(PAGE)))
+                .matcher(Files.readString(ProjectDirectory.root().resolve(PAGE)))
                 .results()
                 .flatMap(block -> block.group(1).lines())
                 .toList();
@@ -67,8 +67,8 @@ class ConfigurationTest {
     }
 
     /** Normalizes output like the page, which has no tabs or trailing whitespace. */
-    private String likeAPage(String text) {
-        return text.replace(folder.toString(), "/etc/haproxy")
+    private String normalizeWhitespace(String text) {
+        return text.replace(directory.toString(), "/etc/haproxy")
                 .replace("" + port, PORT)
                 .replace("\t", "  ")
                 .replaceAll("(?m) +$", "");
@@ -77,11 +77,11 @@ class ConfigurationTest {
     private Map<String, String> environment() {
         return Map.of(
                 "PATH",
-                folder + ":" + System.getenv("PATH"),
+                directory + ":" + System.getenv("PATH"),
                 "APLOMB_STATE",
-                folder.resolve("state").toString(),
+                directory.resolve("state").toString(),
                 "APLOMB_RUN",
-                folder.resolve("run").toString(),
+                directory.resolve("run").toString(),
                 "APLOMB_EVENTS",
                 "off",
                 "APLOMB_NODE",
@@ -93,7 +93,7 @@ class ConfigurationTest {
     private String run(String command) throws IOException, InterruptedException {
         ProcessBuilder shell =
                 new ProcessBuilder("sh", "-c", command.replace(PORT, "" + port))
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true);
         shell.environment().putAll(environment());
         Process process = shell.start();

@@ -20,12 +20,12 @@ class DemoTest {
     private static final Pattern PROOF =
             Pattern.compile("acknowledged=([0-9]+) kept=[0-9]+ lost=0 twice=0");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void demo_playedOnce_losesNoRegistration() throws Exception {
-        String told = playOnce(System.getenv("PATH"));
-        assertThat(told)
+        String output = playOnce(System.getenv("PATH"));
+        assertThat(output)
                 .contains(
                         "An application server dies",
                         "A balancer dies",
@@ -33,15 +33,15 @@ class DemoTest {
                         "A cable is pulled",
                         "A machine loses its power")
                 .doesNotContain("WRONG");
-        Matcher proof = PROOF.matcher(told);
-        assertThat(proof.find()).as(told).isTrue();
+        Matcher proof = PROOF.matcher(output);
+        assertThat(proof.find()).as(output).isTrue();
         assertThat(Integer.parseInt(proof.group(1))).as("registrations").isGreaterThan(50);
     }
 
     @Test
-    void demo_whereNobodyMayHaveMachines_isPlayedOnLoopback() throws Exception {
-        var _ = Files.createSymbolicLink(folder.resolve("unshare"), Path.of("/bin/false"));
-        assertThat(playOnce(folder + ":" + System.getenv("PATH")))
+    void demo_withoutNamespacePrivileges_runsOnLoopback() throws Exception {
+        var _ = Files.createSymbolicLink(directory.resolve("unshare"), Path.of("/bin/false"));
+        assertThat(playOnce(directory + ":" + System.getenv("PATH")))
                 .contains(
                         "the small demonstration",
                         "their adverts over UDP",
@@ -52,8 +52,8 @@ class DemoTest {
     void demo_killedWhileItStarts_leavesNothing() throws Exception {
         Process demo = builder(System.getenv("PATH")).start();
         List<ProcessHandle> children;
-        try (BufferedReader told = demo.inputReader()) {
-            assertThat(told.lines().anyMatch(line -> line.contains("tomcat2 has booted"))).isTrue();
+        try (BufferedReader output = demo.inputReader()) {
+            assertThat(output.lines().anyMatch(line -> line.contains("tomcat2 has booted"))).isTrue();
             children = demo.descendants().toList();
         } finally {
             var _ = demo.destroyForcibly();
@@ -62,7 +62,7 @@ class DemoTest {
         for (ProcessHandle child : children) {
             var _ = child.onExit().get(LIMIT_S, SECONDS);
         }
-        try (var left = Files.list(folder)) {
+        try (var left = Files.list(directory)) {
             assertThat(left).as("directories of the demonstration").isEmpty();
         }
     }
@@ -73,18 +73,18 @@ class DemoTest {
                 new ProcessBuilder(Launcher.built().toString(), "demo", "--once")
                         .redirectErrorStream(true);
         builder.environment().put("PATH", path);
-        builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + folder);
+        builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
         return builder;
     }
 
     private String playOnce(String path) throws Exception {
-        Path log = folder.resolve("demo.log");
+        Path log = directory.resolve("demo.log");
         Process demo = builder(path).redirectOutput(log.toFile()).start();
         boolean ended = demo.waitFor(LIMIT_S, SECONDS);
         demo.destroy();
-        String told = Files.readString(log);
-        assertThat(ended).as(told).isTrue();
-        assertThat(demo.exitValue()).as(told).isZero();
-        return told;
+        String output = Files.readString(log);
+        assertThat(ended).as(output).isTrue();
+        assertThat(demo.exitValue()).as(output).isZero();
+        return output;
     }
 }

@@ -2,8 +2,8 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,15 +53,15 @@ class DoctorTest {
             state > after
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void pageIsFollowed_machineIsWellAndThenAsItWas() throws Exception {
-        RequiredRights.root();
+    void pageIsFollowed_machineIsHealthyAndThenRestored() throws Exception {
+        RequiredPrivileges.root();
         for (String tool : List.of("unshare", "nft", "useradd")) {
             var _ = RequiredTool.path(tool);
         }
-        var _ = Files.createSymbolicLink(folder.resolve("aplomb"), Launcher.built());
+        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         write("haproxy.cfg", DocumentedFile.text(PAGE, "/etc/haproxy/haproxy.cfg"));
         write(
                 "system.conf",
@@ -71,11 +71,11 @@ class DoctorTest {
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 "unshare", "--net", "--mount", "--uts", "sh", "-eu", "machine.sh")
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("said").toFile());
-        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
-        builder.environment().put("APLOMB_STATE", folder.resolve("state/cluster").toString());
+                        .redirectOutput(directory.resolve("said").toFile());
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+        builder.environment().put("APLOMB_STATE", directory.resolve("state/cluster").toString());
         builder.environment().put("LANG", "C.UTF-8");
         // eight short runs: the optimizing compiler costs more time than it saves
         builder.environment().put("APLOMB_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
@@ -95,7 +95,7 @@ class DoctorTest {
 
     /** Returns the doctor output that the page shows. */
     private static String shown() throws Exception {
-        String page = Files.readString(ProjectFolder.root().resolve(PAGE));
+        String page = Files.readString(ProjectDirectory.root().resolve(PAGE));
         String start = "$ aplomb doctor\n";
         String answer = page.substring(page.indexOf(start) + start.length());
         String block = answer.substring(0, answer.indexOf("```"));
@@ -104,10 +104,10 @@ class DoctorTest {
     }
 
     private void write(String name, String text) throws Exception {
-        var _ = Files.writeString(folder.resolve(name), text);
+        var _ = Files.writeString(directory.resolve(name), text);
     }
 
     private String read(String name) throws Exception {
-        return Files.readString(folder.resolve(name));
+        return Files.readString(directory.resolve(name));
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,7 +15,7 @@ final class DocumentedFile {
 
     /** Returns the text that a reader would copy. */
     static String text(String page, String name) throws IOException {
-        List<String> lines = Files.readAllLines(ProjectFolder.root().resolve(page));
+        List<String> lines = Files.readAllLines(ProjectDirectory.root().resolve(page));
         int named = lines.indexOf("# " + name);
         assertThat(named).as("%s shows %s", page, name).isPositive();
         int start = named;

@@ -71,10 +71,10 @@ class FastCgiTest {
             """;
 
     /** Fields for body framing and timing, which are not visible beyond the connection. */
-    private static final Set<String> OF_THE_CONNECTION =
+    private static final Set<String> CONNECTION_FIELDS =
             Set.of("date", "content-length", "transfer-encoding", "connection");
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
 
     private static PhpApplication php;
     private static RunningProxy aplomb;
@@ -84,20 +84,20 @@ class FastCgiTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Path scripts = Files.createDirectory(folder.resolve("www"));
+        Path scripts = Files.createDirectory(directory.resolve("www"));
         Files.writeString(scripts.resolve("index.php"), INDEX);
         Files.writeString(scripts.resolve("other.php"), OTHER);
-        php = PhpApplication.start(folder);
+        php = PhpApplication.start(directory);
         haproxyPort = Ports.free();
         haproxy =
                 RunningProxy.haproxy(
-                        Files.createDirectory(folder.resolve("haproxy")),
+                        Files.createDirectory(directory.resolve("haproxy")),
                         configuration(haproxyPort),
                         haproxyPort);
         aplombPort = Ports.free();
         aplomb =
                 RunningProxy.serving(
-                        Files.createDirectory(folder.resolve("aplomb")),
+                        Files.createDirectory(directory.resolve("aplomb")),
                         configuration(aplombPort),
                         aplombPort);
     }
@@ -120,23 +120,23 @@ class FastCgiTest {
                 .replace("127.0.0.1:514 local0", "stdout format raw local0")
                 .replace("127.0.0.1:8080", "127.0.0.1:" + port)
                 .replace("/run/php/php-fpm.sock", php.socket().toString())
-                .replace("/var/www/html", folder.resolve("www").toString());
+                .replace("/var/www/html", directory.resolve("www").toString());
     }
 
     /** Status, fields and body of a response. */
-    private record Answer(int status, Map<String, String> fields, String body) {
+    private record Response(int status, Map<String, String> fields, String body) {
 
-        static Answer of(HttpResponse<String> response) {
+        static Response of(HttpResponse<String> response) {
             Map<String, String> fields = new TreeMap<>();
             response.headers()
                     .map()
                     .forEach((name, values) -> fields.put(name, String.join(", ", values)));
-            fields.keySet().removeAll(OF_THE_CONNECTION);
-            return new Answer(response.statusCode(), fields, response.body());
+            fields.keySet().removeAll(CONNECTION_FIELDS);
+            return new Response(response.statusCode(), fields, response.body());
         }
     }
 
-    private static Answer ask(int port, String method, String path, String body)
+    private static Response send(int port, String method, String path, String body)
             throws IOException, InterruptedException {
         HttpRequest.BodyPublisher publisher =
                 switch (body) {
@@ -158,7 +158,7 @@ class FastCgiTest {
                         .expectContinue(body.equals("large"))
                         .build();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            return Answer.of(client.send(request, BodyHandlers.ofString()));
+            return Response.of(client.send(request, BodyHandlers.ofString()));
         }
     }
 
@@ -180,16 +180,16 @@ class FastCgiTest {
         "GET, /index%0a.php, '', 500",
         "GET, /ping, '', 200",
     })
-    void request_getsTheAnswerHaproxyGives(String method, String path, String body, int status)
+    void request_getsTheSameResponseAsFromHaproxy(String method, String path, String body, int status)
             throws Exception {
-        Answer answer = ask(aplombPort, method, path, body);
+        Response response = send(aplombPort, method, path, body);
 
-        assertThat(answer.status()).isEqualTo(status);
-        assertThat(answer).isEqualTo(ask(haproxyPort, method, path, body));
+        assertThat(response.status()).isEqualTo(status);
+        assertThat(response).isEqualTo(send(haproxyPort, method, path, body));
     }
 
     @Test
-    void checks_askByFastCgi() throws Exception {
+    void checks_useFastCgi() throws Exception {
         for (RunningProxy proxy : new RunningProxy[] {aplomb, haproxy}) {
             proxy.awaitLog(
                     "Health check for server answering/s succeeded, reason: Layer7 check passed,"
@@ -201,8 +201,8 @@ class FastCgiTest {
     @Test
     void errorsOfScripts_areInTheLog() throws Exception {
         for (RunningProxy proxy : new RunningProxy[] {aplomb, haproxy}) {
-            Answer _ =
-                    ask(
+            Response _ =
+                    send(
                             proxy == aplomb ? aplombPort : haproxyPort,
                             "GET",
                             "/other.php?do=fail",

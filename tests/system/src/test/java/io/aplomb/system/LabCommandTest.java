@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.ProjectFolder;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.URI;
@@ -39,15 +39,15 @@ class LabCommandTest {
 
     private static final Pattern PUBLISHED = Pattern.compile("http://127\\.0\\.0\\.1:\\d+/");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
     void needs() throws IOException {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare", "setpriv", "curl")) {
             var _ = RequiredTool.path(tool);
         }
-        var _ = Files.createSymbolicLink(folder.resolve("aplomb"), Launcher.built());
+        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
     }
 
     @AfterEach
@@ -61,23 +61,23 @@ class LabCommandTest {
     }
 
     private Path labs() {
-        return folder.resolve("labs");
+        return directory.resolve("labs");
     }
 
     private record Outcome(int exitCode, String output) {}
 
     private Outcome run(List<String> by, String command) throws Exception {
-        List<String> words = new ArrayList<>(by);
-        words.addAll(List.of("sh", "-c", command));
-        Path said = Files.createTempFile(folder, "said", ".txt");
+        List<String> arguments = new ArrayList<>(by);
+        arguments.addAll(List.of("sh", "-c", command));
+        Path printed = Files.createTempFile(directory, "said", ".txt");
         ProcessBuilder builder =
-                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(said.toFile());
-        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+                new ProcessBuilder(arguments).redirectErrorStream(true).redirectOutput(printed.toFile());
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
         builder.environment().put("APLOMB_LABS", labs().toString());
         Process process = builder.start();
         boolean ended = process.waitFor(LIMIT_S, SECONDS);
         process.destroyForcibly();
-        String output = Files.readString(said);
+        String output = Files.readString(printed);
         assertThat(ended).as("%s: %s", command, output).isTrue();
         return new Outcome(process.exitValue(), output);
     }
@@ -90,7 +90,7 @@ class LabCommandTest {
 
     /** Returns the commands of the page's walkthrough of the exercise, in order. */
     private static List<String> exercise() throws IOException {
-        String page = Files.readString(ProjectFolder.root().resolve(PAGE));
+        String page = Files.readString(ProjectDirectory.root().resolve(PAGE));
         String section = page.substring(page.indexOf("## The exercise TP5"));
         return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
                 .matcher(section.substring(0, section.indexOf("\n## ")))
@@ -101,14 +101,14 @@ class LabCommandTest {
     }
 
     @Test
-    void exerciseTp5_worksAsThePageTellsIt() throws Exception {
+    void exerciseTp5_worksAsDocumented() throws Exception {
         List<String> commands = exercise();
         assertThat(commands).hasSizeGreaterThan(10);
-        StringBuilder said = new StringBuilder();
+        StringBuilder printed = new StringBuilder();
         for (String command : commands) {
-            said.append("$ ").append(command).append('\n').append(must(List.of(), command));
+            printed.append("$ ").append(command).append('\n').append(must(List.of(), command));
         }
-        assertThat(said.toString())
+        assertThat(printed.toString())
                 .contains(
                         "10.5.1.110 (app_nulle.tp5.b2) is on rp1",
                         "LEFT OUT: db1, db2",
@@ -131,11 +131,11 @@ class LabCommandTest {
     }
 
     private void playTopologyOfThePage(String option) throws Exception {
-        Files.setAttribute(folder, "unix:uid", NOBODY);
+        Files.setAttribute(directory, "unix:uid", NOBODY);
         assumeTrue(
                 run(NO_RIGHTS, "aplomb --version").exitCode() == 0,
                 "other users may not read the project's directory");
-        Path file = folder.resolve("my.yaml");
+        Path file = directory.resolve("my.yaml");
         Files.writeString(file, DocumentedFile.text(PAGE, "my.yaml"));
         String status = must(NO_RIGHTS, "aplomb lab up " + file + option);
         String url =

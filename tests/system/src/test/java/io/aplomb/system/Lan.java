@@ -13,9 +13,9 @@ import io.aplomb.lab.machine.Signal;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.ServicePlan;
 import io.aplomb.lab.topology.Topology;
-import io.aplomb.testkit.Patience;
-import io.aplomb.testkit.Patience.Probe;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Polling.Probe;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,24 +34,24 @@ import java.util.Optional;
 /** Lab machines for virtual router tests. On the first network, machine 1 has the interface {@code eth0} with MAC 02:00:00:00:00:01 and the addresses 192.168.1.11 and fd00::11; machine 2 has those ending in 2, and so on. On the second network, machine 1 has {@code eth1} with 192.168.2.11. */
 final class Lan implements AutoCloseable {
     private static final int SERVICE_PORT = 7777;
-    private static final int ANSWER_LIMIT_MS = 1_000;
+    private static final int RESPONSE_TIMEOUT_MS = 1_000;
 
-    private final Path folder;
+    private final Path directory;
     private final Lab lab;
 
     /** Creates machines on one network. */
-    Lan(Path folder, int machines) throws Exception {
-        this(folder, machines, 1);
+    Lan(Path directory, int machines) throws Exception {
+        this(directory, machines, 1);
     }
 
-    /** Creates the machines. @param folder the directory for configurations and logs; all logs are shown if a wait times out */
-    Lan(Path folder, int machines, int cables) throws Exception {
-        RequiredRights.root();
+    /** Creates the machines. @param directory the directory for configurations and logs; all logs are shown if a wait times out */
+    Lan(Path directory, int machines, int cables) throws Exception {
+        RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
             var _ = RequiredTool.path(tool);
         }
-        this.folder = folder;
-        Path disks = Files.createTempDirectory(folder, "disks");
+        this.directory = directory;
+        Path disks = Files.createTempDirectory(directory, "disks");
         lab = Lab.up(topology(machines, cables), Settings.of(disks, Launcher.built()));
         for (int machine = 1; machine <= machines; machine++) {
             machine(machine).setVariable("TMPDIR", temporary(machine).toString());
@@ -91,20 +91,20 @@ final class Lan implements AutoCloseable {
     /** Runs Aplomb as keepalived on a machine, logging to the machine's {@link #log}. */
     LabProcess aplomb(int machine, String configuration, String... options) throws IOException {
         Path file = Files.writeString(configuration(machine), configuration);
-        List<String> words = new ArrayList<>(List.of(Launcher.built().toString(), "vrrp", "-n"));
-        words.addAll(List.of("-f", file.toString(), "-p", pidFile(machine).toString()));
-        words.addAll(List.of(options));
-        return start(machine, log(machine), words.toArray(String[]::new));
+        List<String> command = new ArrayList<>(List.of(Launcher.built().toString(), "vrrp", "-n"));
+        command.addAll(List.of("-f", file.toString(), "-p", pidFile(machine).toString()));
+        command.addAll(List.of(options));
+        return start(machine, log(machine), command.toArray(String[]::new));
     }
 
     /** Returns the PID file of a machine's process. */
     Path pidFile(int machine) {
-        return folder.resolve(machine + ".pid");
+        return directory.resolve(machine + ".pid");
     }
 
     /** Returns the directory for a machine's temporary files. */
     Path temporary(int machine) throws IOException {
-        return Files.createDirectories(folder.resolve(machine + "-tmp"));
+        return Files.createDirectories(directory.resolve(machine + "-tmp"));
     }
 
     /** Runs the real keepalived on a machine. */
@@ -122,31 +122,31 @@ final class Lan implements AutoCloseable {
                 "-p",
                 pidFile(machine).toString(),
                 "-r",
-                folder.resolve(machine + "-vrrp.pid").toString());
+                directory.resolve(machine + "-vrrp.pid").toString());
     }
 
     /** Reloads an Aplomb process with a new configuration by SIGHUP, and waits for the expected log line. */
-    void reload(int machine, LabProcess process, String configuration, String answer)
+    void reload(int machine, LabProcess process, String configuration, String expectedLine)
             throws Exception {
-        long before = said(machine, answer);
+        long before = countLogLines(machine, expectedLine);
         var _ = Files.writeString(configuration(machine), configuration);
         process.signal(Signal.HUP);
-        await("machine " + machine + " logs " + answer, () -> said(machine, answer) > before);
+        await("machine " + machine + " logs " + expectedLine, () -> countLogLines(machine, expectedLine) > before);
     }
 
     /** Returns the number of lines in a machine's log that contain the text. */
-    long said(int machine, String text) throws IOException {
+    long countLogLines(int machine, String text) throws IOException {
         return Files.readAllLines(log(machine)).stream()
                 .filter(line -> line.contains(text))
                 .count();
     }
 
     private Path configuration(int machine) {
-        return folder.resolve(machine + ".conf");
+        return directory.resolve(machine + ".conf");
     }
 
     Path log(int machine) {
-        return folder.resolve(machine + ".log");
+        return directory.resolve(machine + ".log");
     }
 
     /** Starts a service on all addresses of a machine that responds with the machine's number. */
@@ -161,12 +161,12 @@ final class Lan implements AutoCloseable {
     }
 
     /** Returns the number of the machine whose service responds to a client, or an empty string. */
-    String answers(int client, String address) throws IOException {
-        return answers(client, address, SERVICE_PORT, ANSWER_LIMIT_MS);
+    String responseFrom(int client, String address) throws IOException {
+        return responseFrom(client, address, SERVICE_PORT, RESPONSE_TIMEOUT_MS);
     }
 
     /** Connects from a machine and returns what the service sends, or an empty string on failure. */
-    String answers(int client, String address, int port, int limitMs) throws IOException {
+    String responseFrom(int client, String address, int port, int limitMs) throws IOException {
         try (Socket socket = connect(client, address, port, limitMs)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII).strip();
         } catch (IOException unanswered) {
@@ -189,42 +189,42 @@ final class Lan implements AutoCloseable {
     }
 
     /** Starts capturing packets on a machine's first network. */
-    Wiretap tap(int machine) throws Exception {
-        Path capture = folder.resolve(machine + ".pcap");
-        List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\""));
-        words.addAll(List.of(capture.toString(), RequiredTool.path("tcpdump").toString()));
-        words.addAll(List.of("-i", "eth0", "--immediate-mode", "-U", "-w", "-"));
-        words.addAll(Wiretap.FILTER);
-        LabProcess tcpdump = start(machine, "tcpdump", words.toArray(String[]::new));
+    PacketCapture tap(int machine) throws Exception {
+        Path capture = directory.resolve(machine + ".pcap");
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\""));
+        command.addAll(List.of(capture.toString(), RequiredTool.path("tcpdump").toString()));
+        command.addAll(List.of("-i", "eth0", "--immediate-mode", "-U", "-w", "-"));
+        command.addAll(PacketCapture.FILTER);
+        LabProcess tcpdump = start(machine, "tcpdump", command.toArray(String[]::new));
         await("tcpdump listens", () -> tcpdump.log().contains("listening on"));
-        return new Wiretap(capture);
+        return new PacketCapture(capture);
     }
 
     /** Starts a program on a machine. It is stopped with the machines. */
-    LabProcess start(int machine, String name, String... words) throws IOException {
-        return start(machine, folder.resolve(machine + "-" + name + ".log"), words);
+    LabProcess start(int machine, String name, String... command) throws IOException {
+        return start(machine, directory.resolve(machine + "-" + name + ".log"), command);
     }
 
     /** Starts a program on a machine, with its output redirected to a file. */
-    private LabProcess start(int machine, Path log, String... words) throws IOException {
-        return machine(machine).start(List.of(words), log);
+    private LabProcess start(int machine, Path log, String... command) throws IOException {
+        return machine(machine).start(List.of(command), log);
     }
 
     /** Runs a program on a machine and returns its standard output. */
-    String output(int machine, String... words) throws IOException {
+    String output(int machine, String... command) throws IOException {
         List<String> quiet = new ArrayList<>(List.of("sh", "-c", "exec \"$0\" \"$@\" 2>/dev/null"));
-        quiet.addAll(List.of(words));
+        quiet.addAll(List.of(command));
         return machine(machine).run(quiet).output();
     }
 
     /** Runs a program on a machine, requires it to succeed, and returns its output. */
-    String run(int machine, String... words) throws IOException {
-        return machine(machine).must(words);
+    String run(int machine, String... command) throws IOException {
+        return machine(machine).runChecked(command);
     }
 
     /** Runs {@code ip} on a machine. */
-    String ip(int machine, String words) throws IOException {
-        return run(machine, ("ip " + words).split(" "));
+    String ip(int machine, String command) throws IOException {
+        return run(machine, ("ip " + command).split(" "));
     }
 
     boolean holds(int machine, String address) throws IOException {
@@ -242,11 +242,11 @@ final class Lan implements AutoCloseable {
         }
     }
 
-    void awaitAnswer(int client, String address, int machine) throws Exception {
-        String wanted = Integer.toString(machine);
+    void awaitResponse(int client, String address, int machine) throws Exception {
+        String expected = Integer.toString(machine);
         await(
-                "machine " + client + " reaches " + wanted + " by " + address,
-                () -> answers(client, address).equals(wanted));
+                "machine " + client + " reaches " + expected + " by " + address,
+                () -> responseFrom(client, address).equals(expected));
     }
 
     /** Waits until a machine's log contains the text. */
@@ -263,13 +263,13 @@ final class Lan implements AutoCloseable {
     }
 
     /** Waits for a condition. Shows all logs on timeout. */
-    void await(String wanted, Probe probe) throws Exception {
-        Patience.await(wanted, probe, this::logs);
+    void await(String expected, Probe probe) throws Exception {
+        Polling.await(expected, probe, this::logs);
     }
 
     private String logs() {
         StringBuilder all = new StringBuilder();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.log")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.log")) {
             for (Path file : files) {
                 all.append(file.getFileName()).append(":\n").append(Files.readString(file));
             }

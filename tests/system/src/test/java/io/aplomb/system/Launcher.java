@@ -2,7 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ final class Launcher {
     static synchronized Path built() {
         Path launcher = ready;
         if (launcher == null) {
-            Path root = ProjectFolder.root();
+            Path root = ProjectDirectory.root();
             launcher = root.resolve("aplomb");
             succeed(launcher.toString(), "--version");
             if (!hasCache(root.resolve("app/target"))) {

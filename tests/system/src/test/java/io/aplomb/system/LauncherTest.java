@@ -3,7 +3,7 @@ package io.aplomb.system;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests ./aplomb as a user invokes it. */
 @Timeout(300)
 class LauncherTest {
-    private static final Path LAUNCHER = ProjectFolder.root().resolve("aplomb");
+    private static final Path LAUNCHER = ProjectDirectory.root().resolve("aplomb");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private record Result(int exitCode, String out, String err) {}
 
@@ -35,9 +35,9 @@ class LauncherTest {
     }
 
     @Test
-    void launcher_throughAChainOfLinksFromAnotherFolder_findsItsHome() throws Exception {
-        Path far = Files.createSymbolicLink(folder.resolve("far link"), LAUNCHER);
-        Path near = Files.createSymbolicLink(folder.resolve("near"), Path.of("far link"));
+    void launcher_throughAChainOfLinksFromAnotherDirectory_findsItsHome() throws Exception {
+        Path far = Files.createSymbolicLink(directory.resolve("far link"), LAUNCHER);
+        Path near = Files.createSymbolicLink(directory.resolve("near"), Path.of("far link"));
         assertThat(far).exists();
         Result result = run(Map.of(), near.toString(), "--version");
         assertThat(result.out()).startsWith("aplomb ");
@@ -46,15 +46,15 @@ class LauncherTest {
 
     @Test
     void launcher_foundOnPath_works() throws Exception {
-        var _ = Files.createSymbolicLink(folder.resolve("aplomb"), LAUNCHER);
+        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), LAUNCHER);
         Result result =
-                run(Map.of("PATH", folder + ":/usr/bin:/bin"), "/bin/sh", "-c", "aplomb proxy -v");
+                run(Map.of("PATH", directory + ":/usr/bin:/bin"), "/bin/sh", "-c", "aplomb proxy -v");
         assertThat(result.out()).startsWith("Aplomb version ");
     }
 
     @Test
     void launcher_calledHaproxy_isTheProxy() throws Exception {
-        Path haproxy = Files.createSymbolicLink(folder.resolve("haproxy"), LAUNCHER);
+        Path haproxy = Files.createSymbolicLink(directory.resolve("haproxy"), LAUNCHER);
         Result result = run(Map.of(), haproxy.toString(), "-v");
         assertThat(result.out()).startsWith("Aplomb version ");
         assertThat(result.exitCode()).isZero();
@@ -62,8 +62,8 @@ class LauncherTest {
 
     @Test
     void launcher_calledKeepalived_isTheVirtualIp() throws Exception {
-        Path keepalived = Files.createSymbolicLink(folder.resolve("keepalived"), LAUNCHER);
-        Path file = Files.writeString(folder.resolve("k.conf"), "vrrp_instance V {\n}\n");
+        Path keepalived = Files.createSymbolicLink(directory.resolve("keepalived"), LAUNCHER);
+        Path file = Files.writeString(directory.resolve("k.conf"), "vrrp_instance V {\n}\n");
         Result result = run(Map.of(), keepalived.toString(), "-t", "-f", file.toString());
         assertThat(result.err()).contains("k.conf:1");
         assertThat(result.exitCode()).isEqualTo(1);
@@ -71,10 +71,10 @@ class LauncherTest {
 
     @Test
     void link_namedCrmSimulate_isTheScheduler() throws Exception {
-        Path simulate = Files.createSymbolicLink(folder.resolve("crm_simulate"), LAUNCHER);
+        Path simulate = Files.createSymbolicLink(directory.resolve("crm_simulate"), LAUNCHER);
         Path state =
                 Files.writeString(
-                        folder.resolve("cib.xml"),
+                        directory.resolve("cib.xml"),
                         """
                         <cib validate-with="none"><configuration><crm_config/><nodes/><resources/>
                         <constraints/></configuration><status/></cib>
@@ -109,14 +109,14 @@ class LauncherTest {
     }
 
     @Test
-    void exitCode_ofBadWords_isOne() throws Exception {
+    void exitCode_ofInvalidArguments_isOne() throws Exception {
         Result result = run(Map.of(), LAUNCHER.toString(), "no-such-command");
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.err()).contains("'no-such-command'");
     }
 
     @Test
-    void javaOptions_ofTheUser_reachTheJavaMachine() throws Exception {
+    void javaOptions_ofTheUser_reachTheJvm() throws Exception {
         Result result =
                 run(
                         Map.of("APLOMB_JAVA_OPTS", "-XshowSettings:properties"),
@@ -160,16 +160,16 @@ class LauncherTest {
     }
 
     @Test
-    void launcher_withoutAnyJdk_saysWhatToInstall() throws Exception {
-        Path bin = Files.createDirectory(folder.resolve("bin"));
-        Path copy = Files.createDirectories(folder.resolve("copy/build-tools"));
+    void launcher_withoutAnyJdk_explainsWhatToInstall() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Path copy = Files.createDirectories(directory.resolve("copy/build-tools"));
         for (String script : List.of("find-jdk.sh", "build-jar.sh")) {
-            String text = Files.readString(ProjectFolder.root().resolve("build-tools/" + script));
+            String text = Files.readString(ProjectDirectory.root().resolve("build-tools/" + script));
             var _ =
                     Files.writeString(
                             copy.resolve(script), text.replace("/usr/lib/jvm", bin.toString()));
         }
-        Path launcher = Files.copy(LAUNCHER, folder.resolve("copy/aplomb"));
+        Path launcher = Files.copy(LAUNCHER, directory.resolve("copy/aplomb"));
         Result result =
                 run(
                         Map.of("PATH", bin.toString(), "JAVA_HOME", ""),
@@ -198,7 +198,7 @@ class LauncherTest {
                                 "-c",
                                 "echo $$; exec \"$0\" proxy -vv",
                                 LAUNCHER.toString())
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .start();
         String out = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(out).startsWith(program.pid() + "\nAplomb version ");
@@ -206,16 +206,16 @@ class LauncherTest {
     }
 
     @Test
-    void proxy_thatStarts_bearsItsNameOnlyWhenItListens() throws Exception {
-        Path haproxy = Files.createSymbolicLink(folder.resolve("haproxy"), LAUNCHER);
-        Path configuration = folder.resolve("fifo");
+    void proxy_starting_setsItsProcessNameOnlyOnceItListens() throws Exception {
+        Path haproxy = Files.createSymbolicLink(directory.resolve("haproxy"), LAUNCHER);
+        Path configuration = directory.resolve("fifo");
         assertThat(new ProcessBuilder("mkfifo", configuration.toString()).start().waitFor())
                 .isZero();
-        Path listener = folder.resolve("listener");
+        Path listener = directory.resolve("listener");
         Process proxy =
                 new ProcessBuilder(haproxy.toString(), "-db", "-f", configuration.toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("said").toFile())
+                        .redirectOutput(directory.resolve("said").toFile())
                         .start();
         Path name = Path.of("/proc/" + proxy.pid() + "/comm");
         try (var writer = Files.newBufferedWriter(configuration)) {
@@ -244,11 +244,11 @@ class LauncherTest {
 
     private Result run(Map<String, String> environment, String... command)
             throws IOException, InterruptedException {
-        Path out = folder.resolve("stdout.txt");
-        Path err = folder.resolve("stderr.txt");
+        Path out = directory.resolve("stdout.txt");
+        Path err = directory.resolve("stderr.txt");
         ProcessBuilder builder =
                 new ProcessBuilder(new ArrayList<>(List.of(command)))
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile());
         builder.environment().putAll(environment);

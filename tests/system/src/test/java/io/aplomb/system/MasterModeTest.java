@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests starting, controlling and replacing the proxy as a service manager or administrator does. */
 @Timeout(300)
 class MasterModeTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final int port = Ports.free();
     private final List<Process> started = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
@@ -42,22 +42,22 @@ class MasterModeTest {
     }
 
     @Test
-    void master_startedAsDebianDoes_staysInFrontAndHandsItsSocketsOver() throws Exception {
+    void master_startedAsDebianDoes_staysInTheForegroundAndHandsItsSocketsOver() throws Exception {
         Process first =
                 start(
                         "daemon\n ulimit-n 900\n set-dumpable",
                         "-Ws -n 77 -N 33 -S DIR/user,level,user -S DIR/first");
         awaitSocket("user");
         awaitSocket("first");
-        assertThat(ask("user", "show cli level")).isEqualTo("user\n\n");
-        assertThat(ask("first", "@1 show info; @1 show stat; @1 show env"))
+        assertThat(send("user", "show cli level")).isEqualTo("user\n\n");
+        assertThat(send("first", "@1 show info; @1 show stat; @1 show env"))
                 .contains(
                         "Pid: " + first.pid() + "\n",
                         "Maxconn: 77\n",
                         "Ulimit-n: 900\n",
                         "f,FRONTEND,,,0,0,33,",
                         "HAPROXY_MWORKER=1",
-                        "HAPROXY_MASTER_CLI=unix@" + folder);
+                        "HAPROXY_MASTER_CLI=unix@" + directory);
         assertThat(Files.readString(Path.of("/proc/" + first.pid() + "/limits")))
                 .containsPattern("Max core file size +(\\w+) +\\1 ");
 
@@ -70,10 +70,10 @@ class MasterModeTest {
         String foreign =
                 "uid 65534\nbackend b\n source 0.0.0.0 usesrc clientip\n server s 127.0.0.1:1";
         assertThat(start(foreign, replace).waitFor()).isOne();
-        assertThat(said())
+        assertThat(output())
                 .contains(
                         "there is no user", "Cannot raise FD limit", "'usesrc' in 'b' needs root");
-        assertThat(ask("first", "reload")).startsWith("Success=1");
+        assertThat(send("first", "reload")).startsWith("Success=1");
 
         // With noreuseport, the new process cannot bind the port itself.
         Process second = start("ulimit-n 2147483647\n no strict-limits", replace);
@@ -88,16 +88,16 @@ class MasterModeTest {
     @Test
     void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
             throws Exception {
-        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
+        assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");
         Path pem =
                 Launcher.built()
                         .resolveSibling("balancer/runtime/src/test/resources/tls/self-pkcs8.pem");
-        Path closed = chmod(Files.createDirectory(folder.resolve("closed")), "rwx------");
+        Path closed = chmod(Files.createDirectory(directory.resolve("closed")), "rwx------");
         Path hidden = Files.copy(pem, closed.resolve("hidden.pem"));
-        Path secret = chmod(Files.copy(pem, folder.resolve("secret.pem")), "rw-------");
-        chmod(folder, "rwxr-xr-x");
+        Path secret = chmod(Files.copy(pem, directory.resolve("secret.pem")), "rw-------");
+        chmod(directory, "rwxr-xr-x");
         for (Path needed :
-                List.of(folder, Launcher.built(), Path.of(System.getProperty("java.home")))) {
+                List.of(directory, Launcher.built(), Path.of(System.getProperty("java.home")))) {
             for (Path part = needed.toRealPath(); part != null; part = part.getParent()) {
                 assumeTrue(
                         Files.getPosixFilePermissions(part)
@@ -110,38 +110,38 @@ class MasterModeTest {
                         "uid 65534\n gid 65534\nfrontend tls\n bind 127.0.0.1:%d ssl crt %s crt %s crt %s"
                                 .formatted(Ports.free(), secret, hidden, closed),
                         "-S DIR/master");
-        Path config = chmod(folder.resolve("0.cfg"), "rw-------");
+        Path config = chmod(directory.resolve("0.cfg"), "rw-------");
         awaitSocket("master");
-        Patience.await(
+        Polling.await(
                 "root is given up",
                 () -> text(Path.of("/proc/" + proxy.pid() + "/status")).contains("Uid:\t65534"),
-                this::said);
+                this::output);
 
-        assertThat(ask("master", "reload"))
+        assertThat(send("master", "reload"))
                 .startsWith("Success=1")
                 .contains(hidden + " is still the file")
                 .doesNotContain(secret + " is still");
 
         for (Path written : List.of(hidden, secret)) {
             Files.writeString(written, "no certificate");
-            assertThat(ask("master", "reload"))
+            assertThat(send("master", "reload"))
                     .startsWith("Success=0")
                     .contains(written.toString());
             Files.writeString(written, Files.readString(pem) + "\n");
-            assertThat(ask("master", "reload")).startsWith("Success=1");
+            assertThat(send("master", "reload")).startsWith("Success=1");
         }
 
         Files.delete(secret);
         chmod(Files.copy(pem, secret), "rw-------");
-        assertThat(ask("master", "reload"))
+        assertThat(send("master", "reload"))
                 .startsWith("Success=0")
                 .contains(secret + " has changed since it was read");
 
         chmod(secret, "rw-r--r--");
-        assertThat(ask("master", "reload")).startsWith("Success=1");
+        assertThat(send("master", "reload")).startsWith("Success=1");
 
         Files.writeString(config, Files.readString(config).replace("hidden.pem", "new.pem"));
-        assertThat(ask("master", "reload"))
+        assertThat(send("master", "reload"))
                 .startsWith("Success=0")
                 .contains("new.pem': Permission denied");
     }
@@ -152,10 +152,10 @@ class MasterModeTest {
                                 .start()
                                 .waitFor())
                 .isZero();
-        Patience.await(
+        Polling.await(
                 status,
-                () -> ask("first", "@1 show stat").contains("," + status + ","),
-                this::said);
+                () -> send("first", "@1 show stat").contains("," + status + ","),
+                this::output);
     }
 
     private static Path chmod(Path path, String mode) throws IOException {
@@ -176,7 +176,7 @@ class MasterModeTest {
     private Process start(String global, String options) throws IOException {
         Path file =
                 Files.writeString(
-                        folder.resolve(started.size() + ".cfg"),
+                        directory.resolve(started.size() + ".cfg"),
                         """
                 global
                     noreuseport
@@ -192,34 +192,34 @@ class MasterModeTest {
         List<String> command =
                 new ArrayList<>(
                         List.of(Launcher.built().toString(), "proxy", "-f", file.toString()));
-        for (String word : options.split(" ")) {
-            command.add(word.replace("DIR", folder.toString()));
+        for (String argument : options.split(" ")) {
+            command.add(argument.replace("DIR", directory.toString()));
         }
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
         started.add(
                 builder.redirectErrorStream(true)
                         .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(folder.resolve("said").toFile()))
+                                ProcessBuilder.Redirect.appendTo(directory.resolve("said").toFile()))
                         .start());
         return started.getLast();
     }
 
     private void awaitSocket(String name) throws Exception {
-        Patience.await(name + " listens", () -> answers(name), this::said);
+        Polling.await(name + " listens", () -> responds(name), this::output);
     }
 
     /** Returns whether the socket responds. Its file exists before it listens. */
-    private boolean answers(String socket) {
+    private boolean responds(String socket) {
         try {
-            return !ask(socket, "show cli level").isEmpty();
+            return !send(socket, "show cli level").isEmpty();
         } catch (IOException notYet) {
             return false;
         }
     }
 
-    private String said() {
-        return text(folder.resolve("said"));
+    private String output() {
+        return text(directory.resolve("said"));
     }
 
     private static String text(Path file) {
@@ -230,9 +230,9 @@ class MasterModeTest {
         }
     }
 
-    private String ask(String socket, String line) throws IOException {
+    private String send(String socket, String line) throws IOException {
         try (SocketChannel channel =
-                SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(socket)))) {
+                SocketChannel.open(UnixDomainSocketAddress.of(directory.resolve(socket)))) {
             channel.write(UTF_8.encode(line + "\n"));
             channel.shutdownOutput();
             return new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);

@@ -19,17 +19,17 @@ final class PhpApplication implements Closeable {
     private static final Path PROGRAMS = Path.of("/usr/sbin");
 
     private final Process process;
-    private final Path folder;
+    private final Path directory;
 
-    private PhpApplication(Process process, Path folder) {
+    private PhpApplication(Process process, Path directory) {
         this.process = process;
-        this.folder = folder;
+        this.directory = directory;
     }
 
-    static PhpApplication start(Path folder) throws IOException, InterruptedException {
+    static PhpApplication start(Path directory) throws IOException, InterruptedException {
         String user = System.getProperty("user.name");
-        Path configuration = folder.resolve("php-fpm.conf");
-        Path log = folder.resolve("php-fpm.log");
+        Path configuration = directory.resolve("php-fpm.conf");
+        Path log = directory.resolve("php-fpm.log");
         Files.writeString(
                 configuration,
                 """
@@ -43,7 +43,7 @@ final class PhpApplication implements Closeable {
                 pm.max_children = 8
                 ping.path = /ping
                 """
-                        .formatted(log, user, folder.resolve("php.sock")));
+                        .formatted(log, user, directory.resolve("php.sock")));
         PhpApplication application =
                 new PhpApplication(
                         new ProcessBuilder(
@@ -53,9 +53,9 @@ final class PhpApplication implements Closeable {
                                         "--fpm-config",
                                         configuration.toString())
                                 .redirectErrorStream(true)
-                                .redirectOutput(folder.resolve("php-fpm.out").toFile())
+                                .redirectOutput(directory.resolve("php-fpm.out").toFile())
                                 .start(),
-                        folder);
+                        directory);
         try {
             application.awaitSocket();
         } catch (AssertionError | IOException | InterruptedException failure) {
@@ -78,7 +78,7 @@ final class PhpApplication implements Closeable {
         long deadlineNs = System.nanoTime() + SECONDS.toNanos(LIMIT_S);
         while (!Files.exists(socket())) {
             assertThat(process.isAlive() && System.nanoTime() < deadlineNs)
-                    .as(Files.readString(folder.resolve("php-fpm.out")))
+                    .as(Files.readString(directory.resolve("php-fpm.out")))
                     .isTrue();
             // Pause, returning early only if the process exits.
             boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
@@ -86,7 +86,7 @@ final class PhpApplication implements Closeable {
     }
 
     Path socket() {
-        return folder.resolve("php.sock");
+        return directory.resolve("php.sock");
     }
 
     @Override

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProxyUnderLoadTest {
     private static final List<String> NAMES = List.of("one", "two");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final int port = Ports.free();
 
@@ -40,7 +40,7 @@ class ProxyUnderLoadTest {
         for (int i = 0; i < NAMES.size(); i++) {
             servers.add(server(NAMES.get(i), ports.get(i)));
         }
-        try (RunningProxy proxy = RunningProxy.serving(folder, twoServers(ports), port);
+        try (RunningProxy proxy = RunningProxy.serving(directory, twoServers(ports), port);
                 SteadyLoad load = SteadyLoad.on(port)) {
             for (int i = 0; i < NAMES.size(); i++) {
                 // The other server is available for every request, even before the checks detect
@@ -49,7 +49,7 @@ class ProxyUnderLoadTest {
                 int _ = servers.get(i).destroyForcibly().waitFor();
                 load.awaitMore(200);
                 servers.set(i, server(NAMES.get(i), ports.get(i)));
-                load.awaitAnswer("Hello from " + NAMES.get(i));
+                load.awaitResponse("Hello from " + NAMES.get(i));
             }
             assertThat(load.stop()).as(proxy.log()).isEmpty();
         } finally {
@@ -58,15 +58,15 @@ class ProxyUnderLoadTest {
     }
 
     @Test
-    void drain_underLoad_answersEveryRequestBegun() throws Exception {
-        CountDownLatch begun = new CountDownLatch(SteadyLoad.CLIENTS);
+    void drain_underLoad_answersEveryStartedRequest() throws Exception {
+        CountDownLatch started = new CountDownLatch(SteadyLoad.CLIENTS);
         CountDownLatch mayEnd = new CountDownLatch(1);
         try (ScriptedServer origin =
-                        ScriptedServer.running(wire -> answerWhenTold(wire, begun, mayEnd));
+                        ScriptedServer.running(wire -> respondOnSignal(wire, started, mayEnd));
                 RunningProxy proxy =
-                        RunningProxy.serving(folder, oneServer(origin.port(), ""), port);
+                        RunningProxy.serving(directory, oneServer(origin.port(), ""), port);
                 SteadyLoad load = SteadyLoad.on(port)) {
-            assertThat(begun.await(60, SECONDS)).isTrue();
+            assertThat(started.await(60, SECONDS)).isTrue();
             proxy.signal("USR1");
             proxy.awaitRefusal(port);
             mayEnd.countDown();
@@ -82,12 +82,12 @@ class ProxyUnderLoadTest {
         try (ScriptedServer origin =
                         ScriptedServer.answering("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
                 RunningProxy proxy =
-                        RunningProxy.serving(folder, oneServer(origin.port(), ""), port);
+                        RunningProxy.serving(directory, oneServer(origin.port(), ""), port);
                 SteadyLoad load = SteadyLoad.on(port)) {
             load.awaitMore(100);
             proxy.rewrite(oneServer(origin.port(), "http-response set-header X-New 1"));
             proxy.signal(signal);
-            load.awaitAnswer("x-new: 1");
+            load.awaitResponse("x-new: 1");
             proxy.rewrite("nonsense\n");
             proxy.signal(signal);
             proxy.awaitLog("nonsense");
@@ -99,11 +99,11 @@ class ProxyUnderLoadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
-    void signal_thatEnds_isObeyedWithinTwoSecondsUnderLoad(String signal) throws Exception {
+    void terminationSignal_underLoad_stopsWithinTwoSeconds(String signal) throws Exception {
         try (ScriptedServer origin =
                         ScriptedServer.answering("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
                 RunningProxy proxy =
-                        RunningProxy.serving(folder, oneServer(origin.port(), ""), port);
+                        RunningProxy.serving(directory, oneServer(origin.port(), ""), port);
                 SteadyLoad load = SteadyLoad.on(port)) {
             load.awaitMore(50);
             long startNs = System.nanoTime();
@@ -152,9 +152,9 @@ class ProxyUnderLoadTest {
                 .formatted(port, servers.get(0), servers.get(1));
     }
 
-    private static void answerWhenTold(Wire wire, CountDownLatch begun, CountDownLatch mayEnd) {
+    private static void respondOnSignal(Wire wire, CountDownLatch started, CountDownLatch mayEnd) {
         wire.readMessage();
-        begun.countDown();
+        started.countDown();
         try {
             mayEnd.await();
         } catch (InterruptedException ended) {

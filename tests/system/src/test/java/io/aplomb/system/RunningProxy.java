@@ -32,34 +32,34 @@ final class RunningProxy implements Closeable {
     }
 
     /** Starts the real HAProxy instead, for comparison. */
-    static RunningProxy haproxy(Path folder, String text, int port)
+    static RunningProxy haproxy(Path directory, String text, int port)
             throws IOException, InterruptedException {
         return serving(
-                List.of(RequiredTool.path("haproxy").toString()), folder, text, port, Map.of());
+                List.of(RequiredTool.path("haproxy").toString()), directory, text, port, Map.of());
     }
 
     /** Starts the proxy and waits until the port accepts connections. */
-    static RunningProxy serving(Path folder, String text, int port)
+    static RunningProxy serving(Path directory, String text, int port)
             throws IOException, InterruptedException {
-        return serving(folder, text, port, Map.of());
+        return serving(directory, text, port, Map.of());
     }
 
     /** Starts the proxy with additional environment variables. */
-    static RunningProxy serving(Path folder, String text, int port, Map<String, String> environment)
+    static RunningProxy serving(Path directory, String text, int port, Map<String, String> environment)
             throws IOException, InterruptedException {
         return serving(
-                List.of(Launcher.built().toString(), "proxy"), folder, text, port, environment);
+                List.of(Launcher.built().toString(), "proxy"), directory, text, port, environment);
     }
 
     private static RunningProxy serving(
             List<String> program,
-            Path folder,
+            Path directory,
             String text,
             int port,
             Map<String, String> environment)
             throws IOException, InterruptedException {
-        Path configuration = Files.writeString(folder.resolve("haproxy.cfg"), text);
-        Path log = folder.resolve("proxy.log");
+        Path configuration = Files.writeString(directory.resolve("haproxy.cfg"), text);
+        Path log = directory.resolve("proxy.log");
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("-db", "-f", configuration.toString()));
         ProcessBuilder builder =
@@ -115,11 +115,11 @@ final class RunningProxy implements Closeable {
                 });
     }
 
-    private void await(String complaint, Probe probe) throws IOException, InterruptedException {
+    private void await(String failureMessage, Probe probe) throws IOException, InterruptedException {
         long deadlineNs = System.nanoTime() + SECONDS.toNanos(LIMIT_S);
         while (!probe.holds()) {
             if (System.nanoTime() > deadlineNs) {
-                throw new AssertionError("the proxy: " + complaint + "\n" + log());
+                throw new AssertionError("the proxy: " + failureMessage + "\n" + log());
             }
             // Pause, returning early only if the process exits.
             boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);

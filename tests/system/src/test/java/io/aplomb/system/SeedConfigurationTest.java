@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.machine.Browser.Page;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SeedConfigurationTest {
 
     private static final Path SEEDS =
-            ProjectFolder.root().resolveSibling("shared").resolve("seed-configs");
+            ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");
 
-    private static final int LOG_PATIENCE_MS = 30_000;
+    private static final int LOG_TIMEOUT_MS = 30_000;
     private static final int DATAGRAM_BYTES = 65_536;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /** The program under test. */
     private enum Program {
@@ -52,7 +52,7 @@ class SeedConfigurationTest {
     }
 
     @BeforeEach
-    void seedsAreThere() {
+    void requireSeeds() {
         assumeTrue(
                 Files.isDirectory(SEEDS),
                 "the seed configurations are not beside the project, at " + SEEDS);
@@ -60,7 +60,7 @@ class SeedConfigurationTest {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void chapter59_asItStands_balancesOverBothServers(Program program) throws Exception {
+    void chapter59_unmodified_balancesOverBothServers(Program program) throws Exception {
         try (SeedMachine machine = start("chapitre59")) {
             machine.origin("web1", "192.168.1.10", 80);
             machine.origin("web2", "192.168.1.11", 80);
@@ -74,7 +74,7 @@ class SeedConfigurationTest {
 
     @ParameterizedTest
     @EnumSource(Program.class)
-    void module16_asItStands_redirectsToTlsAndBalancesThere(Program program) throws Exception {
+    void module16_unmodified_redirectsToTlsAndBalancesThere(Program program) throws Exception {
         try (SeedMachine machine = start("module16")) {
             machine.origin("app1", "192.168.1.11", 8080);
             machine.origin("app2", "192.168.1.12", 8080);
@@ -100,7 +100,7 @@ class SeedConfigurationTest {
 
     @Test
     void module16Rules_alone_areRefusedAtEachMissingBackend() throws Exception {
-        Outcome outcome = check(seed("module16-acl"));
+        ProgramResult outcome = check(seed("module16-acl"));
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
@@ -130,7 +130,7 @@ class SeedConfigurationTest {
     void module16Rules_withDefaultsAndTheBackends_route(Program program) throws Exception {
         Path defaults =
                 Files.writeString(
-                        folder.resolve("defaults.cfg"),
+                        directory.resolve("defaults.cfg"),
                         """
                         defaults
                             mode http
@@ -162,7 +162,7 @@ class SeedConfigurationTest {
     }
 
     @Test
-    void corosyncThesis_asItStands_servesEachFrontend() throws Exception {
+    void corosyncThesis_unmodified_servesEachFrontend() throws Exception {
         try (SeedMachine machine = start("these-corosync");
                 DatagramSocket syslog = machine.syslog()) {
             for (String server : List.of("192.168.112.177", "192.168.112.174")) {
@@ -173,7 +173,7 @@ class SeedConfigurationTest {
                 machine.secureOrigin("tls " + server, server, 443);
             }
 
-            String said = machine.serve(Program.APLOMB.path(), seed("these-corosync"));
+            String printed = machine.serve(Program.APLOMB.path(), seed("these-corosync"));
 
             List<String> clear = machine.firstLines("http://" + BALANCER + "/", 3);
             assertThat(clear.getFirst()).startsWith("clear ");
@@ -188,7 +188,7 @@ class SeedConfigurationTest {
             assertThat(machine.get("http://" + BALANCER + ":8080/haproxy?stats").body())
                     .contains("apache-www2-443");
             assertThat(machine.file("/var/lib/haproxy/stats")).exists();
-            assertThat(said)
+            assertThat(printed)
                     .contains("use: http-request add-header X-Forwarded-Proto https")
                     .contains("add for example: expire 30m")
                     .contains("'/server-status' is a page of Apache httpd")
@@ -197,8 +197,8 @@ class SeedConfigurationTest {
     }
 
     @Test
-    void keepalivedThesis_asItStands_isRefusedAtEveryPlaceholder() throws Exception {
-        Outcome outcome = check(seed("these-keepalived"));
+    void keepalivedThesis_unmodified_isRefusedAtEveryPlaceholder() throws Exception {
+        ProgramResult outcome = check(seed("these-keepalived"));
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output().lines().filter(line -> line.contains(": error: ")))
@@ -216,12 +216,12 @@ class SeedConfigurationTest {
                         .replace("192.168.6.ABC", "192.168.6.10")
                         .replace("192.168.X.ABC", "192.168.1.11")
                         .replace("192.168.Y.ABC", "192.168.1.12");
-        Path file = Files.writeString(folder.resolve("these-keepalived.cfg"), text);
-        try (SeedMachine machine = SeedMachine.start(folder, text)) {
+        Path file = Files.writeString(directory.resolve("these-keepalived.cfg"), text);
+        try (SeedMachine machine = SeedMachine.start(directory, text)) {
             machine.origin("s1", "192.168.1.11", 80);
             machine.origin("s2", "192.168.1.12", 80);
 
-            String said = machine.serve(Program.APLOMB.path(), file);
+            String printed = machine.serve(Program.APLOMB.path(), file);
 
             staysOnItsServer(machine);
             String page = "http://192.168.6.10:8989/stats";
@@ -230,7 +230,7 @@ class SeedConfigurationTest {
             assertThat(closed.head()).contains("Basic realm=\"HAProxy Statistics\"");
             assertThat(machine.get(page, "Authorization: Basic YWRtaW46YWRtaW4=\r\n").body())
                     .contains("am_cluster");
-            assertThat(said)
+            assertThat(printed)
                     .contains("use: timeout connect 5000", "use: timeout client 50000")
                     .contains("use: timeout server 50000", "use: bind 192.168.6.10:8989")
                     .contains("use: bind 0.0.0.0:80", "use: option http-server-close");
@@ -252,7 +252,7 @@ class SeedConfigurationTest {
 
     /** Uses the nginx configuration fragment that students write in exercise TP5. */
     @Test
-    void tp5_asItStands_givesEachServerItsTurn() throws Exception {
+    void tp5_unmodified_usesEachServerInTurn() throws Exception {
         String hosts =
                 """
                 127.0.0.1 localhost
@@ -260,9 +260,9 @@ class SeedConfigurationTest {
                 10.5.1.12 web2.tp5.b2
                 10.5.1.13 web3.tp5.b2
                 """;
-        Path etc = Files.createDirectories(folder.resolve("etc"));
+        Path etc = Files.createDirectories(directory.resolve("etc"));
         var _ = Files.writeString(etc.resolve("hosts"), hosts);
-        try (SeedMachine machine = SeedMachine.start(folder, hosts)) {
+        try (SeedMachine machine = SeedMachine.start(directory, hosts)) {
             machine.origin("web1", "10.5.1.11", 80);
             machine.origin("web2", "10.5.1.12", 80);
             machine.origin("web3", "10.5.1.13", 80);
@@ -279,12 +279,12 @@ class SeedConfigurationTest {
     }
 
     private SeedMachine start(String name) throws Exception {
-        return SeedMachine.start(folder, Files.readString(seed(name)));
+        return SeedMachine.start(directory, Files.readString(seed(name)));
     }
 
     private Path missingBackends() throws IOException {
         return Files.writeString(
-                folder.resolve("backends.cfg"),
+                directory.resolve("backends.cfg"),
                 """
                 backend admin_back
                     server admin1 %1$s:8001
@@ -294,7 +294,7 @@ class SeedConfigurationTest {
                         .formatted(BALANCER));
     }
 
-    private static Outcome check(Path configuration) throws IOException, InterruptedException {
+    private static ProgramResult check(Path configuration) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(
                                 Launcher.built().toString(),
@@ -305,12 +305,12 @@ class SeedConfigurationTest {
                         .redirectErrorStream(true)
                         .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        return new Outcome(process.waitFor(), output);
+        return new ProgramResult(process.waitFor(), output);
     }
 
     /** Returns the first log line containing the text, skipping health check and startup lines. */
     private static String logLine(DatagramSocket syslog, String text) throws IOException {
-        syslog.setSoTimeout(LOG_PATIENCE_MS);
+        syslog.setSoTimeout(LOG_TIMEOUT_MS);
         byte[] buffer = new byte[DATAGRAM_BYTES];
         while (true) {
             DatagramPacket packet = new DatagramPacket(buffer, buffer.length);

@@ -2,12 +2,12 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.machine.Browser;
 import io.aplomb.system.machine.Browser.Page;
 import io.aplomb.system.machine.Machine;
 import io.aplomb.system.machine.Origin;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,37 +36,37 @@ final class SeedMachine implements Closeable {
     static final String BALANCER = "203.0.113.1";
 
     private static final Path CERTIFICATE =
-            ProjectFolder.root().resolve("tests/system/src/test/vtc/site.pem");
+            ProjectDirectory.root().resolve("tests/system/src/test/vtc/site.pem");
 
     /** Matches host addresses, excluding networks, loopback and wildcard addresses. */
     private static final Pattern ADDRESS =
             Pattern.compile("\\b(?!127\\.|0\\.)\\d{1,3}(\\.\\d{1,3}){3}\\b(?!/)");
 
-    private final Path folder;
+    private final Path directory;
     private final Machine machine;
     private final SSLContext tls;
     private final List<Origin> origins = new ArrayList<>();
 
-    private SeedMachine(Path folder, Machine machine, SSLContext tls) {
-        this.folder = folder;
+    private SeedMachine(Path directory, Machine machine, SSLContext tls) {
+        this.directory = directory;
         this.machine = machine;
         this.tls = tls;
     }
 
     /** Starts a machine for the given configuration text. */
-    static SeedMachine start(Path folder, String configuration) throws Exception {
+    static SeedMachine start(Path directory, String configuration) throws Exception {
         Set<String> addresses =
                 ADDRESS.matcher(configuration)
                         .results()
                         .map(MatchResult::group)
                         .collect(Collectors.toCollection(TreeSet::new));
         addresses.add(BALANCER);
-        furnish(folder.resolve("etc"));
-        SSLContext tls = tls(folder.resolve("site.p12"));
-        return new SeedMachine(folder, Machine.start(folder, addresses), tls);
+        populateEtc(directory.resolve("etc"));
+        SSLContext tls = tls(directory.resolve("site.p12"));
+        return new SeedMachine(directory, Machine.start(directory, addresses), tls);
     }
 
-    private static void furnish(Path etc) throws IOException {
+    private static void populateEtc(Path etc) throws IOException {
         Path certificates = Files.createDirectories(etc.resolve("haproxy/certs"));
         Path errors = Files.createDirectories(etc.resolve("haproxy/errors"));
         var _ = Files.copy(CERTIFICATE, certificates.resolve("site.pem"));
@@ -135,12 +135,12 @@ final class SeedMachine implements Closeable {
     /** Starts a program as a daemon and returns its output, including advice. */
     String serve(Path program, Path... configurations) throws IOException, InterruptedException {
         // The launcher selects its command by the name it is invoked with.
-        Path haproxy = Files.createSymbolicLink(folder.resolve("haproxy"), program);
+        Path haproxy = Files.createSymbolicLink(directory.resolve("haproxy"), program);
         List<String> command = new ArrayList<>(List.of(haproxy.toString(), "-D", "-dD"));
         for (Path configuration : configurations) {
             command.addAll(List.of("-f", configuration.toString()));
         }
-        Outcome outcome = machine.run(command);
+        ProgramResult outcome = machine.run(command);
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         return outcome.output();
     }

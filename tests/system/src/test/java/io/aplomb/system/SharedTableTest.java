@@ -37,9 +37,9 @@ class SharedTableTest {
     private static final int PROBE_MS = 50;
 
     /** HAProxy serves its tables only after it has tried to learn from its peers, 5 s after startup. Its two lowest flag bits indicate that. */
-    private static final Pattern KNOWS_ALL = Pattern.compile("disabled=0 flags=0x[0-9a-f]*[37bf] ");
+    private static final Pattern RESYNC_FINISHED = Pattern.compile("disabled=0 flags=0x[0-9a-f]*[37bf] ");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final int haproxyPort = Ports.free();
     private final int aplombPort = Ports.free();
@@ -64,7 +64,7 @@ class SharedTableTest {
         startHaproxy(of("lb1", haproxyPort));
         assertThat(get(haproxyPort, "anna")).isEqualTo("web1");
         assertThat(get(haproxyPort, "boris")).isEqualTo("web2");
-        try (RunningProxy _ = RunningProxy.serving(folder, of("lb2", aplombPort), aplombPort)) {
+        try (RunningProxy _ = RunningProxy.serving(directory, of("lb2", aplombPort), aplombPort)) {
             followEachOther();
             running().destroyForcibly().waitFor();
             startHaproxy(of("lb1", haproxyPort));
@@ -79,9 +79,9 @@ class SharedTableTest {
         assertThat(get(haproxyPort, "anna")).isEqualTo("web1");
         assertThat(get(haproxyPort, "boris")).isEqualTo("web2");
         String same = of("lb1", haproxyPort).replace("lb1.sock", "next.sock");
-        try (RunningProxy _ = RunningProxy.serving(folder, same, haproxyPort)) {
+        try (RunningProxy _ = RunningProxy.serving(directory, same, haproxyPort)) {
             awaitEntries("next", 0);
-            await("lb1", "show peers", KNOWS_ALL);
+            await("lb1", "show peers", RESYNC_FINISHED);
             signalUsr1(running());
             assertThat(running().waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
             awaitEntries("next", 2);
@@ -111,7 +111,7 @@ class SharedTableTest {
     }
 
     private void startHaproxy(String text) throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("lb1.cfg"), text);
+        Path file = Files.writeString(directory.resolve("lb1.cfg"), text);
         haproxy =
                 new ProcessBuilder(
                                 RequiredTool.path("haproxy").toString(),
@@ -119,7 +119,7 @@ class SharedTableTest {
                                 "-f",
                                 file.toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("lb1.log").toFile())
+                        .redirectOutput(directory.resolve("lb1.log").toFile())
                         .start();
         await("lb1", "show table app", Pattern.compile("used:"));
     }
@@ -137,7 +137,7 @@ class SharedTableTest {
     }
 
     private Path socket(String machine) {
-        return folder.resolve(machine + ".sock");
+        return directory.resolve(machine + ".sock");
     }
 
     private static String answer(String server) {
@@ -158,11 +158,11 @@ class SharedTableTest {
         await(machine, "show table app", Pattern.compile("used:" + count));
     }
 
-    private void await(String machine, String command, Pattern wanted) throws InterruptedException {
+    private void await(String machine, String command, Pattern expected) throws InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_S);
-        while (!wanted.matcher(answer(machine, command)).find()) {
+        while (!expected.matcher(answer(machine, command)).find()) {
             if (System.nanoTime() > deadlineNs) {
-                fail("%s never said %s%n%s", machine, wanted, answer(machine, "show peers"));
+                fail("%s never said %s%n%s", machine, expected, answer(machine, "show peers"));
             }
             // Pause, returning early only if the process exits.
             boolean _ = running().waitFor(PROBE_MS, TimeUnit.MILLISECONDS);
@@ -172,13 +172,13 @@ class SharedTableTest {
     /** Returns a peer's response to a command, tolerating that it may not be up yet. */
     private String answer(String machine, String command) {
         try {
-            return ask(machine, command);
-        } catch (IOException notThere) {
-            return notThere.toString();
+            return send(machine, command);
+        } catch (IOException notRunning) {
+            return notRunning.toString();
         }
     }
 
-    private String ask(String machine, String command) throws IOException {
+    private String send(String machine, String command) throws IOException {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket(machine)));
             channel.write(ByteBuffer.wrap((command + "\n").getBytes(StandardCharsets.US_ASCII)));

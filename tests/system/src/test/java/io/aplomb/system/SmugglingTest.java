@@ -25,7 +25,7 @@ class SmugglingTest {
 
     private static final List<String> SEEN = Collections.synchronizedList(new ArrayList<>());
 
-    @TempDir private static Path folder;
+    @TempDir private static Path directory;
 
     private static ScriptedServer origin;
     private static RunningProxy proxy;
@@ -37,7 +37,7 @@ class SmugglingTest {
         port = Ports.free();
         proxy =
                 RunningProxy.serving(
-                        folder,
+                        directory,
                         """
                         defaults
                             mode http
@@ -109,7 +109,7 @@ TRANSFER_ENCODING_INVALID           | 400 | POST / HTTP/1.1~Host: a~Transfer-Enc
             String violation, int status, String message) {
         SEEN.clear();
         try (Wire client = ScriptedClient.connect(port)) {
-            client.send(octets(message) + SMUGGLED);
+            client.send(toWire(message) + SMUGGLED);
             assertThat(client.readToEnd())
                     .startsWith("HTTP/1.1 " + status + " ")
                     .containsOnlyOnce("HTTP/1.1 ");
@@ -138,7 +138,7 @@ TRAILER_FRAMING_FIELD     | 5~hello~0~Content-Length: 5~~
         try (Wire client = ScriptedClient.connect(port)) {
             client.send(
                     "POST /chunks HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"
-                            + octets(body)
+                            + toWire(body)
                             + SMUGGLED);
             assertThat(client.readToEnd()).doesNotContain("HTTP/1.1 200");
         }
@@ -166,7 +166,7 @@ TRAILER_FRAMING_FIELD     | 5~hello~0~Content-Length: 5~~
                 .doesNotContain("/smuggled");
     }
 
-    private static String octets(String text) {
+    private static String toWire(String text) {
         return text.replace("~", "\r\n").replace('^', '\n').replace('`', '\r').replace('@', '\0');
     }
 }

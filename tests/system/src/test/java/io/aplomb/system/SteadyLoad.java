@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 /** Load generator whose clients send GET requests on keep-alive connections until stopped or failed. One lock guards their results. Waiting threads block on it, because spinning would take CPU time from the process under test. */
 final class SteadyLoad implements AutoCloseable {
     static final int CLIENTS = 4;
-    private static final int REQUESTS_A_CONNECTION = 20;
-    private static final int ANSWER_LIMIT_MS = 30_000;
+    private static final int REQUESTS_PER_CONNECTION = 20;
+    private static final int RESPONSE_TIMEOUT_MS = 30_000;
     private static final int LIMIT_S = 90;
     private static final byte[] REQUEST =
             "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +24,7 @@ final class SteadyLoad implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final Object lock = new Object();
     private boolean stopping;
-    private int answers;
+    private int responses;
     private String last = "";
     private final List<String> refused = new ArrayList<>();
     private final List<String> broken = new ArrayList<>();
@@ -42,52 +42,52 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     private void run() {
-        while (goesOn()) {
+        while (isRunning()) {
             Socket connection;
             try {
                 connection = new Socket(InetAddress.getLoopbackAddress(), port);
             } catch (IOException failure) {
-                note(refused, failure.toString());
+                recordFailure(refused, failure.toString());
                 return;
             }
             try (connection) {
-                connection.setSoTimeout(ANSWER_LIMIT_MS);
+                connection.setSoTimeout(RESPONSE_TIMEOUT_MS);
                 requests(connection);
             } catch (IOException failure) {
-                note(broken, failure.toString());
+                recordFailure(broken, failure.toString());
                 return;
             }
         }
     }
 
     private void requests(Socket connection) throws IOException {
-        for (int i = 0; i < REQUESTS_A_CONNECTION && goesOn(); i++) {
+        for (int i = 0; i < REQUESTS_PER_CONNECTION && isRunning(); i++) {
             connection.getOutputStream().write(REQUEST);
-            String answer = answer(connection);
-            if (!answer.startsWith("HTTP/1.1 200 ")) {
-                note(broken, answer.isEmpty() ? "closed without a response" : answer);
+            String response = readResponse(connection);
+            if (!response.startsWith("HTTP/1.1 200 ")) {
+                recordFailure(broken, response.isEmpty() ? "closed without a response" : response);
                 return;
             }
             synchronized (lock) {
-                last = answer;
-                answers++;
+                last = response;
+                responses++;
                 lock.notifyAll();
             }
-            if (answer.toLowerCase(Locale.ROOT).contains("connection: close")) {
+            if (response.toLowerCase(Locale.ROOT).contains("connection: close")) {
                 return;
             }
         }
     }
 
     /** Reads one response with a Content-Length. Returns the part received if the server closes during the head. */
-    private static String answer(Socket connection) throws IOException {
+    private static String readResponse(Socket connection) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf("\r\n\r\n") < 0) {
-            int octet = connection.getInputStream().read();
-            if (octet < 0) {
+            int nextByte = connection.getInputStream().read();
+            if (nextByte < 0) {
                 return text.toString();
             }
-            text.append((char) octet);
+            text.append((char) nextByte);
         }
         String lower = text.toString().toLowerCase(Locale.ROOT);
         int at = lower.indexOf("content-length:");
@@ -103,16 +103,16 @@ final class SteadyLoad implements AutoCloseable {
         return text.toString();
     }
 
-    private boolean goesOn() {
+    private boolean isRunning() {
         synchronized (lock) {
             return !stopping;
         }
     }
 
-    private void note(List<String> where, String what) {
+    private void recordFailure(List<String> failures, String description) {
         synchronized (lock) {
             if (!stopping) {
-                where.add(what);
+                failures.add(description);
                 lock.notifyAll();
             }
         }
@@ -129,13 +129,13 @@ final class SteadyLoad implements AutoCloseable {
     void awaitMore(int count) throws InterruptedException {
         int until;
         synchronized (lock) {
-            until = answers + count;
+            until = responses + count;
         }
-        await(() -> answers >= until);
+        await(() -> responses >= until);
     }
 
     /** Waits until a response contains the text, or a request has failed. */
-    void awaitAnswer(String part) throws InterruptedException {
+    void awaitResponse(String part) throws InterruptedException {
         await(() -> last.contains(part));
     }
 

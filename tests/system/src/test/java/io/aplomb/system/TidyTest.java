@@ -2,7 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +39,7 @@ class TidyTest {
             Pattern.compile("/wo" + "rk/|/tm" + "p/h/|/ro" + "ot/");
 
     @Test
-    void sources_holdNothingUnfinishedOrSwitchedOff() {
+    void sources_containNothingUnfinishedOrDisabled() {
         assertThat(linesOf(TidyTest::isSource, UNFINISHED)).isEmpty();
         assertThat(linesOf(TidyTest::isJava, SWITCHED_OFF)).isEmpty();
     }
@@ -71,12 +71,12 @@ class TidyTest {
     }
 
     @Test
-    void lines_endWhereTheirTextEnds() {
+    void lines_haveNoTrailingWhitespace() {
         Predicate<Path> files = path -> isSource(path) || path.toString().endsWith(".md");
         assertThat(linesOf(files, Pattern.compile("[ \\t]$|\\r"))).isEmpty();
         assertThat(linesOf(files, Pattern.compile("\\t"))).isEmpty();
         List<Path> unended = new ArrayList<>();
-        for (Path path : ProjectFolder.files()) {
+        for (Path path : ProjectDirectory.files()) {
             if (files.test(path) && !read(path).endsWith("\n")) {
                 unended.add(path);
             }
@@ -86,24 +86,24 @@ class TidyTest {
 
     @Test
     void packages_ofMainCode_areNullMarked() {
-        var folders = new TreeSet<Path>();
+        var directories = new TreeSet<Path>();
         var marked = new TreeSet<Path>();
-        for (Path path : ProjectFolder.files()) {
+        for (Path path : ProjectDirectory.files()) {
             if (isJava(path) && path.toString().contains("src/main/java/")) {
-                folders.add(path.getParent());
+                directories.add(path.getParent());
                 if (path.endsWith("package-info.java") && read(path).contains("@NullMarked")) {
                     marked.add(path.getParent());
                 }
             }
         }
-        assertThat(folders).isNotEmpty();
-        folders.removeAll(marked);
-        assertThat(folders).as("packages without a @NullMarked package-info.java").isEmpty();
+        assertThat(directories).isNotEmpty();
+        directories.removeAll(marked);
+        assertThat(directories).as("packages without a @NullMarked package-info.java").isEmpty();
     }
 
     private static List<String> linesOf(Predicate<Path> files, Pattern pattern) {
         List<String> found = new ArrayList<>();
-        for (Path path : ProjectFolder.files()) {
+        for (Path path : ProjectDirectory.files()) {
             if (!files.test(path)) {
                 continue;
             }
@@ -142,7 +142,7 @@ class TidyTest {
     private static String read(Path path) {
         try {
             return Files.readString(
-                    ProjectFolder.root().resolve(path), StandardCharsets.ISO_8859_1);
+                    ProjectDirectory.root().resolve(path), StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

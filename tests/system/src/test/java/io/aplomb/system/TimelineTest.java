@@ -4,11 +4,11 @@ import static io.aplomb.system.VirtualIp.ADDRESS;
 import static io.aplomb.system.VirtualIp.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.balancer.expr.convert.Json;
-import io.aplomb.balancer.expr.convert.Json.Items;
-import io.aplomb.balancer.expr.convert.Json.Members;
-import io.aplomb.balancer.expr.convert.Json.Numeral;
-import io.aplomb.balancer.expr.convert.Json.Text;
+import io.aplomb.balancer.expr.convert.JsonTree;
+import io.aplomb.balancer.expr.convert.JsonTree.Items;
+import io.aplomb.balancer.expr.convert.JsonTree.Members;
+import io.aplomb.balancer.expr.convert.JsonTree.Numeral;
+import io.aplomb.balancer.expr.convert.JsonTree.Text;
 import io.aplomb.base.Check;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.testkit.RequiredTool;
@@ -49,15 +49,15 @@ class TimelineTest {
                 server web2 192.168.1.13:8082 check inter 500ms fall 2
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void failures_areToldFromTheirCauseToTheFirstGoodAnswer() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
+    void failures_areReportedFromTheirCauseToTheFirstGoodResponse() throws Exception {
+        try (Lan lan = new Lan(directory, 3)) {
             LabProcess _ = web(lan, 1, 80);
             LabProcess web1 = web(lan, 3, 8081);
             LabProcess _ = web(lan, 3, 8082);
-            Path balancer = Files.writeString(folder.resolve("haproxy.cfg"), BALANCER);
+            Path balancer = Files.writeString(directory.resolve("haproxy.cfg"), BALANCER);
             LabProcess _ = aplomb(lan, 2, "proxy", "-db", "-f", balancer.toString());
             router(lan, 1);
             router(lan, 2);
@@ -66,84 +66,84 @@ class TimelineTest {
             LabProcess _ = aplomb(lan, 3, "probe", "http://" + ADDRESS + "/");
             lan.await("the probe has started", () -> count("probe-started") == 1);
 
-            int answers = count("answers-back");
+            int responses = count("answers-back");
             note(lan, CUT);
             String _ = lan.ip(1, "link set eth0 down");
-            lan.await("answers are back", () -> count("answers-back") > answers);
+            lan.await("answers are back", () -> count("answers-back") > responses);
             note(lan, KILLED);
             web1.kill();
             lan.await("that is noticed", () -> count("server-down") == 1);
 
-            Map<String, Members> told = told(lan);
-            isTakeover(Check.present(told.get(CUT), CUT));
-            isFailedServer(Check.present(told.get(KILLED), KILLED));
+            Map<String, Members> reported = incidentsByCause(lan);
+            isTakeover(Check.present(reported.get(CUT), CUT));
+            isFailedServer(Check.present(reported.get(KILLED), KILLED));
         }
     }
 
-    private static void isTakeover(Members told) {
-        assertThat(texts(told, "phases", "phase"))
+    private static void isTakeover(Members reported) {
+        assertThat(texts(reported, "phases", "phase"))
                 .containsExactly("cause", "detection", "address", "answer");
         // three 100 ms adverts must be missed; any further delay is due to host load
-        assertThat(member(told, "outageMs"))
+        assertThat(member(reported, "outageMs"))
                 .isInstanceOfSatisfying(
                         Numeral.class,
                         ms -> assertThat(Long.parseLong(ms.digits())).isBetween(200L, 20_000L));
     }
 
-    private static void isFailedServer(Members told) {
-        assertThat(texts(told, "phases", "phase")).startsWith("cause", "detection");
-        assertThat(texts(told, "lost", "subject")).containsExactly("app/web1");
-        assertThat(((Members) member(told, "requests")).byName())
-                .as("%s", told)
+    private static void isFailedServer(Members reported) {
+        assertThat(texts(reported, "phases", "phase")).startsWith("cause", "detection");
+        assertThat(texts(reported, "lost", "subject")).containsExactly("app/web1");
+        assertThat(((Members) member(reported, "requests")).byName())
+                .as("%s", reported)
                 .doesNotContainKey("failed");
     }
 
-    private static Json.Node member(Members of, String name) {
+    private static JsonTree.Node member(Members of, String name) {
         return Check.present(of.byName().get(name), name);
     }
 
     /** Returns one member of each object in a list. */
-    private static List<String> texts(Members told, String list, String name) {
-        return ((Items) member(told, list))
+    private static List<String> texts(Members reported, String list, String name) {
+        return ((Items) member(reported, list))
                 .items().stream()
                         .map(each -> ((Text) member((Members) each, name)).text())
                         .toList();
     }
 
     /** Returns the incidents, keyed by cause. */
-    private Map<String, Members> told(Lan lan) throws Exception {
-        Map<String, Members> told = new HashMap<>();
-        Items all = (Items) Json.read(lan.run(3, words(3, "timeline", "--json")));
-        for (Json.Node each : Check.present(all, "incidents").items()) {
-            told.put(texts((Members) each, "phases", "subject").getFirst(), (Members) each);
+    private Map<String, Members> incidentsByCause(Lan lan) throws Exception {
+        Map<String, Members> reported = new HashMap<>();
+        Items all = (Items) JsonTree.read(lan.run(3, commandLine(3, "timeline", "--json")));
+        for (JsonTree.Node each : Check.present(all, "incidents").items()) {
+            reported.put(texts((Members) each, "phases", "subject").getFirst(), (Members) each);
         }
-        assertThat(told).containsKeys(CUT, KILLED);
-        return told;
+        assertThat(reported).containsKeys(CUT, KILLED);
+        return reported;
     }
 
     private void router(Lan lan, int machine) throws IOException {
-        Path file = folder.resolve(machine + ".conf");
+        Path file = directory.resolve(machine + ".conf");
         Path _ = Files.writeString(file, VirtualIp.router(200 - 50 * machine, FAST));
         String pid = lan.pidFile(machine).toString();
         LabProcess _ = aplomb(lan, machine, "vrrp", "-n", "-f", file.toString(), "-p", pid);
     }
 
     private void note(Lan lan, String text) throws Exception {
-        assertThat(lan.run(3, words(3, "timeline", "--note", text))).isEmpty();
+        assertThat(lan.run(3, commandLine(3, "timeline", "--note", text))).isEmpty();
     }
 
-    private LabProcess aplomb(Lan lan, int machine, String... words) throws IOException {
-        return lan.start(machine, words[0], words(machine, words));
+    private LabProcess aplomb(Lan lan, int machine, String... commandLine) throws IOException {
+        return lan.start(machine, commandLine[0], commandLine(machine, commandLine));
     }
 
     /** Returns the command line that runs Aplomb on a named machine. All machines write to one directory. */
-    private String[] words(int machine, String... words) {
+    private String[] commandLine(int machine, String... commandLine) {
         List<String> all = new ArrayList<>();
         all.add("env");
-        all.add("APLOMB_EVENTS=" + folder.resolve("events"));
+        all.add("APLOMB_EVENTS=" + directory.resolve("events"));
         all.add("APLOMB_NODE=" + (machine < 3 ? "lb" + machine : "client"));
         all.add(Launcher.built().toString());
-        all.addAll(List.of(words));
+        all.addAll(List.of(commandLine));
         return all.toArray(String[]::new);
     }
 
@@ -151,7 +151,7 @@ class TimelineTest {
     private int count(String kind) throws IOException {
         int count = 0;
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(folder.resolve("events"), "*.jsonl")) {
+                Files.newDirectoryStream(directory.resolve("events"), "*.jsonl")) {
             for (Path file : files) {
                 for (String line : Files.readAllLines(file)) {
                     count += line.contains("\"kind\":\"" + kind + '"') ? 1 : 0;
@@ -162,7 +162,7 @@ class TimelineTest {
     }
 
     private LabProcess web(Lan lan, int machine, int port) throws IOException {
-        Path home = Files.createDirectories(folder.resolve("web" + port));
+        Path home = Files.createDirectories(directory.resolve("web" + port));
         Path configuration =
                 Files.writeString(
                         home.resolve("nginx.conf"),

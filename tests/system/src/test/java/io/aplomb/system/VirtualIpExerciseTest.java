@@ -19,11 +19,11 @@ class VirtualIpExerciseTest {
     private static final String WEB = "10.5.1.110";
     private static final int CLIENT = 3;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void tp5_rp1Crashes_andComesBack() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
+        try (Lan lan = new Lan(directory, 3)) {
             for (int machine = 1; machine <= 3; machine++) {
                 String _ = lan.ip(machine, "addr add 10.5.1.11%d/24 dev eth0".formatted(machine));
             }
@@ -34,39 +34,39 @@ class VirtualIpExerciseTest {
             LabProcess first = lan.aplomb(1, rp1);
             LabProcess _ = lan.aplomb(2, rp2);
             lan.awaitOnlyHolder(1, 2, WEB);
-            lan.awaitAnswer(CLIENT, WEB, 1);
+            lan.awaitResponse(CLIENT, WEB, 1);
 
             String _ = lan.ip(1, "link set eth0 down");
             first.kill();
             lan.awaitOnlyHolder(2, 2, WEB);
-            lan.awaitAnswer(CLIENT, WEB, 2);
+            lan.awaitResponse(CLIENT, WEB, 2);
 
             String _ = lan.ip(1, "link set eth0 up");
             LabProcess _ = lan.aplomb(1, rp1);
             lan.awaitOnlyHolder(1, 2, WEB);
-            lan.awaitAnswer(CLIENT, WEB, 1);
+            lan.awaitResponse(CLIENT, WEB, 1);
         }
     }
 
     @Test
     void module16_proxyDies_thenTheMasterIsStopped() throws Exception {
         var _ = RequiredTool.path("killall");
-        try (ExerciseRoom room = new ExerciseRoom(folder)) {
-            room.start(1);
-            room.start(2);
-            room.awaitOnlyHolder(1);
-            room.awaitNote(1, "Becoming MASTER");
-            assertThat(room.answers(4)).containsExactlyInAnyOrder("web1", "web1", "web2", "web2");
+        try (ExerciseLab lab = new ExerciseLab(directory)) {
+            lab.start(1);
+            lab.start(2);
+            lab.awaitOnlyHolder(1);
+            lab.awaitNotifyLog(1, "Becoming MASTER");
+            assertThat(lab.responders(4)).containsExactlyInAnyOrder("web1", "web1", "web2", "web2");
 
-            room.run(1, "killall", "-9", "haproxy");
-            room.awaitOnlyHolder(2);
-            assertThat(room.answers(2)).containsExactlyInAnyOrder("web1", "web2");
-            room.haproxy(1);
-            room.awaitOnlyHolder(1);
+            lab.run(1, "killall", "-9", "haproxy");
+            lab.awaitOnlyHolder(2);
+            assertThat(lab.responders(2)).containsExactlyInAnyOrder("web1", "web2");
+            lab.haproxy(1);
+            lab.awaitOnlyHolder(1);
 
-            room.run(1, "killall", "keepalived");
-            room.awaitOnlyHolder(2);
-            assertThat(room.answers(2)).containsExactlyInAnyOrder("web1", "web2");
+            lab.run(1, "killall", "keepalived");
+            lab.awaitOnlyHolder(2);
+            assertThat(lab.responders(2)).containsExactlyInAnyOrder("web1", "web2");
         }
     }
 }

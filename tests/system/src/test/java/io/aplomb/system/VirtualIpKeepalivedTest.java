@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpKeepalivedTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void version2_inBothRoles() throws Exception {
@@ -62,23 +62,23 @@ class VirtualIpKeepalivedTest {
     /** First Aplomb has the higher priority and stops; then keepalived has the higher priority and stops. */
     private void bothRoles(String address, String better, String theirs, String worse)
             throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
+        try (Lan lan = new Lan(directory, 3)) {
             lan.serve(1);
             lan.serve(2);
             LabProcess them = lan.keepalived(2, theirs);
             lan.awaitOnlyHolder(2, 2, address);
             LabProcess us = lan.aplomb(1, better);
             lan.awaitOnlyHolder(1, 2, address);
-            lan.awaitAnswer(3, address, 1);
+            lan.awaitResponse(3, address, 1);
             us.signal(Signal.TERM);
             lan.awaitOnlyHolder(2, 2, address);
-            lan.awaitAnswer(3, address, 2);
+            lan.awaitResponse(3, address, 2);
             lan.awaitExit(us, 0);
             LabProcess _ = lan.aplomb(1, worse);
             lan.awaitLog(1, "INITIALIZE -> BACKUP");
             them.signal(Signal.TERM);
             lan.awaitOnlyHolder(1, 2, address);
-            lan.awaitAnswer(3, address, 1);
+            lan.awaitResponse(3, address, 1);
         }
     }
 }

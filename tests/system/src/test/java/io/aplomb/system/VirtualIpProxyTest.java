@@ -20,12 +20,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpProxyTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void address_leavesAMachineWhoseProxyHangsOrIsGone() throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
-            Path socket = folder.resolve("proxy.sock");
+        try (Lan lan = new Lan(directory, 2)) {
+            Path socket = directory.resolve("proxy.sock");
             LabProcess proxy = proxy(lan, socket);
             LabProcess _ = lan.aplomb(1, router(150, FAST), "--watch-proxy", socket.toString());
             LabProcess _ = lan.aplomb(2, router(100, FAST));
@@ -36,7 +36,7 @@ class VirtualIpProxyTest {
             proxy.signal(Signal.CONT);
             lan.awaitOnlyHolder(1, 2, ADDRESS);
 
-            assertThat(lan.said(1, "the proxy at " + socket + " is down")).isPositive();
+            assertThat(lan.countLogLines(1, "the proxy at " + socket + " is down")).isPositive();
             proxy.signal(Signal.KILL);
             lan.awaitOnlyHolder(2, 2, ADDRESS);
         }
@@ -45,7 +45,7 @@ class VirtualIpProxyTest {
     private LabProcess proxy(Lan lan, Path socket) throws Exception {
         Path configuration =
                 Files.writeString(
-                        folder.resolve("haproxy.cfg"),
+                        directory.resolve("haproxy.cfg"),
                         """
                         global
                             stats socket %s

@@ -27,18 +27,18 @@ class VirtualIpReloadTest {
     /** Slow enough that a busy machine is not mistaken for a dead one. */
     private static final String OPTIONS = "version 3\n advert_int 0.5";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void reload_changesWhatChanged_andTheMasterStaysMaster() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, OPTIONS));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             LabProcess _ = lan.aplomb(2, router(100, OPTIONS));
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
 
-            Path deleted = folder.resolve("deleted");
+            Path deleted = directory.resolve("deleted");
             String notify = OPTIONS + "\n notify_deleted \"/usr/bin/touch " + deleted + "\"";
             String second = instance("VI_2", 52, "eth0", 100, notify, List.of(ADDED + "/24"));
             lan.reload(1, first, router(150, OPTIONS) + second, RELOADED);
@@ -52,9 +52,9 @@ class VirtualIpReloadTest {
 
             lan.reload(1, first, "vrrp_instance VI_1 {\n interfaec eth0\n}\n", "stays");
             assertThat(lan.holds(1, ADDRESS)).isTrue();
-            assertThat(lan.said(1, "interfaec")).isPositive();
+            assertThat(lan.countLogLines(1, "interfaec")).isPositive();
 
-            assertThat(lan.said(1, "VI_1: ")).as("transitions").isEqualTo(2);
+            assertThat(lan.countLogLines(1, "VI_1: ")).as("transitions").isEqualTo(2);
             assertThat(tap.adverts())
                     .filteredOn(advert -> advert.datagram().vrid() == VirtualIp.ROUTER)
                     .isNotEmpty()
@@ -68,8 +68,8 @@ class VirtualIpReloadTest {
 
     @Test
     void reload_ofTheGroup_keepsWhatItsMembersHold() throws Exception {
-        try (Lan lan = new Lan(folder, 3, 2)) {
-            Wiretap tap = lan.tap(3);
+        try (Lan lan = new Lan(directory, 3, 2)) {
+            PacketCapture tap = lan.tap(3);
             String one = router(150, OPTIONS);
             LabProcess process = lan.aplomb(1, one);
             lan.awaitOnlyHolder(1, 2, ADDRESS);

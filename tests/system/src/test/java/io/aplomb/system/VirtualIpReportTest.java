@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpReportTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void signals_writeTheFilesOfKeepalived() throws Exception {
@@ -55,7 +55,7 @@ class VirtualIpReportTest {
         List<String> theirs;
         List<String> ourCounts;
         List<String> theirCounts;
-        try (Lan lan = new Lan(folder, 1)) {
+        try (Lan lan = new Lan(directory, 1)) {
             LabProcess process = lan.aplomb(1, configuration);
             lan.await("it is Master", () -> lan.holds(1, ADDRESS) && lan.holds(1, V6));
             ours = written(lan, process, Signal.USR1, "keepalived.data");
@@ -66,7 +66,7 @@ class VirtualIpReportTest {
             // machine.
             process.stop();
         }
-        try (Lan lan = new Lan(folder, 1)) {
+        try (Lan lan = new Lan(directory, 1)) {
             LabProcess process = lan.keepalived(1, configuration);
             lan.await("it is Master", () -> lan.holds(1, ADDRESS) && lan.holds(1, V6));
             theirs = written(lan, process, Signal.USR1, "keepalived.data");
@@ -103,8 +103,8 @@ class VirtualIpReportTest {
 
     @Test
     void signal_followsNoLink() throws Exception {
-        try (Lan lan = new Lan(folder, 1)) {
-            Path victim = Files.writeString(folder.resolve("victim"), "untouched");
+        try (Lan lan = new Lan(directory, 1)) {
+            Path victim = Files.writeString(directory.resolve("victim"), "untouched");
             Path data = lan.temporary(1).resolve("keepalived.data");
             var _ = Files.createSymbolicLink(data, victim);
             LabProcess process = lan.aplomb(1, router(100, FAST));
@@ -119,12 +119,12 @@ class VirtualIpReportTest {
     /** In the background, standard error is discarded. */
     @Test
     void inTheBackground_itLogsToSyslog() throws Exception {
-        Path log = folder.resolve("dev-log");
-        try (Lan lan = new Lan(folder, 1);
+        Path log = directory.resolve("dev-log");
+        try (Lan lan = new Lan(directory, 1);
                 RawSocket syslog =
                         RawSocket.open(SocketAddresses.AF_UNIX, RawSocket.SOCK_DGRAM, 0)) {
             syslog.bind(SocketAddresses.unix(log));
-            Path file = Files.writeString(folder.resolve("background.conf"), router(100, FAST));
+            Path file = Files.writeString(directory.resolve("background.conf"), router(100, FAST));
             String aplomb = Launcher.built().toString();
             Path pidFile = lan.pidFile(1);
             var _ =
@@ -142,21 +142,21 @@ class VirtualIpReportTest {
                             log.toString());
             String pid = Files.readString(pidFile).strip();
             // 17 is local1, 6 is info.
-            String wanted = " aplomb-vrrp[" + pid + "]: VI_1: BACKUP -> MASTER, priority 100";
+            String expected = " aplomb-vrrp[" + pid + "]: VI_1: BACKUP -> MASTER, priority 100";
             lan.await(
-                    wanted,
+                    expected,
                     () ->
                             syslog.receive()
                                     .map(line -> new String(line.bytes(), UTF_8))
                                     .filter(line -> line.startsWith("<142>"))
-                                    .filter(line -> line.endsWith(wanted))
+                                    .filter(line -> line.endsWith(expected))
                                     .isPresent());
         }
     }
 
     @Test
-    void show_andMetrics_tellHowItStands() throws Exception {
-        try (Lan lan = new Lan(folder, 1)) {
+    void show_andMetrics_reportTheState() throws Exception {
+        try (Lan lan = new Lan(directory, 1)) {
             LabProcess _ = lan.aplomb(1, router(100, FAST), "--metrics", "127.0.0.1:9165");
             lan.await("it is Master", () -> lan.holds(1, ADDRESS));
             String aplomb = Launcher.built().toString();

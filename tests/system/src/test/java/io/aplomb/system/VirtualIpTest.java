@@ -17,7 +17,7 @@ import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
 import io.aplomb.vip.vrrp.wire.AdvertReader;
 import io.aplomb.vip.vrrp.wire.Authentication;
-import io.aplomb.vip.vrrp.wire.Reading;
+import io.aplomb.vip.vrrp.wire.AdvertResult;
 import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,26 +48,26 @@ class VirtualIpTest {
     private static final String VIRTUAL_MAC = "00:00:5e:00:01:33";
     private static final String VIRTUAL_MAC_V6 = "00:00:5e:00:02:33";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void masterKilled_version2_theOtherTakesOver() throws Exception {
         String options =
                 "version 2\n advert_int 1\n authentication {\n auth_type PASS\n auth_pass p\n }";
-        Wiretap tap = takeover(options);
+        PacketCapture tap = takeover(options);
         RouterConfig config = config(VrrpVersion.V2, ADDRESS);
         byte[] password = "p".getBytes(StandardCharsets.US_ASCII);
         config = config.with(config.wire().withAuthentication(Authentication.password(password)));
         assertAdverts(tap, config, "192.168.1.11", MAC_1);
         assertAdverts(tap, config, "192.168.1.12", MAC_2);
         assertThat(tap.announcements())
-                .contains(new Wiretap.Announcement(MAC_1, ADDRESS, MAC_1))
-                .contains(new Wiretap.Announcement(MAC_2, ADDRESS, MAC_2));
+                .contains(new PacketCapture.Announcement(MAC_1, ADDRESS, MAC_1))
+                .contains(new PacketCapture.Announcement(MAC_2, ADDRESS, MAC_2));
     }
 
     @Test
     void masterKilled_version3_theOtherTakesOver() throws Exception {
-        Wiretap tap = takeover(FAST);
+        PacketCapture tap = takeover(FAST);
         RouterConfig config = config(VrrpVersion.V3, ADDRESS);
         assertAdverts(tap, config, "192.168.1.11", MAC_1);
         assertAdverts(tap, config, "192.168.1.12", MAC_2);
@@ -75,29 +75,29 @@ class VirtualIpTest {
 
     @Test
     void masterKilled_virtualMac_isTheSenderOfAll() throws Exception {
-        Wiretap tap = takeover(FAST + "\n use_vmac");
+        PacketCapture tap = takeover(FAST + "\n use_vmac");
         RouterConfig config = config(VrrpVersion.V3, ADDRESS);
         assertAdverts(tap, config, "192.168.1.11", VIRTUAL_MAC);
         assertAdverts(tap, config, "192.168.1.12", VIRTUAL_MAC);
         assertThat(tap.announcements())
                 .filteredOn(each -> each.address().equals(ADDRESS))
                 .isNotEmpty()
-                .containsOnly(new Wiretap.Announcement(VIRTUAL_MAC, ADDRESS, VIRTUAL_MAC));
+                .containsOnly(new PacketCapture.Announcement(VIRTUAL_MAC, ADDRESS, VIRTUAL_MAC));
     }
 
     /** Machine 1 is master and is killed. Machine 3 captures packets and checks which machine responds. */
-    private Wiretap takeover(String options) throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+    private PacketCapture takeover(String options) throws Exception {
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, router(150, options));
             LabProcess _ = lan.aplomb(2, router(100, options));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
-            lan.awaitAnswer(3, ADDRESS, 1);
+            lan.awaitResponse(3, ADDRESS, 1);
             first.kill();
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            lan.awaitAnswer(3, ADDRESS, 2);
+            lan.awaitResponse(3, ADDRESS, 2);
             awaitAdverts(lan, tap, "192.168.1.11", "192.168.1.12");
             return tap;
         }
@@ -105,8 +105,8 @@ class VirtualIpTest {
 
     /** The advert interval is so long that missing three would exceed this test's timeout. */
     @Test
-    void masterKilled_itsLastWordCallsTheOther() throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
+    void masterKilled_priorityZeroAdvertTriggersTheTakeover() throws Exception {
+        try (Lan lan = new Lan(directory, 2)) {
             String rare = "advert_int 40";
             LabProcess first = lan.aplomb(1, router(255, rare).replace("BACKUP", "MASTER"));
             LabProcess _ = lan.aplomb(2, router(254, rare));
@@ -120,19 +120,19 @@ class VirtualIpTest {
     /** The adverts' source is an address of the parent interface, and only that interface answers for it. */
     @Test
     void ipv6_virtualMac_isTheSenderOfAll() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, routerV6(150, FAST + "\n use_vmac"));
             LabProcess _ = lan.aplomb(2, routerV6(100, FAST + "\n use_vmac"));
             lan.awaitOnlyHolder(1, 2, V6);
-            lan.awaitAnswer(3, V6, 1);
+            lan.awaitResponse(3, V6, 1);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
             assertThat(lan.ip(2, "-6 -o addr show dev vrrp.51")).isEmpty();
             first.kill();
             lan.awaitOnlyHolder(2, 2, V6);
-            lan.awaitAnswer(3, V6, 2);
+            lan.awaitResponse(3, V6, 2);
             awaitAdverts(lan, tap, "fe80::ff:fe00:1", "fe80::ff:fe00:2");
             RouterConfig config = config(VrrpVersion.V3, VirtualIp.V6_LINK_LOCAL, V6);
             assertAdverts(tap, config, "fe80::ff:fe00:1", VIRTUAL_MAC_V6);
@@ -140,30 +140,30 @@ class VirtualIpTest {
             assertThat(tap.announcements())
                     .filteredOn(each -> each.address().equals(V6))
                     .isNotEmpty()
-                    .containsOnly(new Wiretap.Announcement(VIRTUAL_MAC_V6, V6, VIRTUAL_MAC_V6));
+                    .containsOnly(new PacketCapture.Announcement(VIRTUAL_MAC_V6, V6, VIRTUAL_MAC_V6));
         }
     }
 
     @Test
     void ipv6_takesOver() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, routerV6(150, FAST));
             LabProcess _ = lan.aplomb(2, routerV6(100, FAST));
             lan.awaitOnlyHolder(1, 2, V6);
-            lan.awaitAnswer(3, V6, 1);
+            lan.awaitResponse(3, V6, 1);
             first.kill();
             lan.awaitOnlyHolder(2, 2, V6);
-            lan.awaitAnswer(3, V6, 2);
+            lan.awaitResponse(3, V6, 2);
             awaitAdverts(lan, tap, "fe80::ff:fe00:1", "fe80::ff:fe00:2");
             RouterConfig config = config(VrrpVersion.V3, VirtualIp.V6_LINK_LOCAL, V6);
             assertAdverts(tap, config, "fe80::ff:fe00:1", MAC_1);
             assertAdverts(tap, config, "fe80::ff:fe00:2", MAC_2);
             assertThat(tap.announcements())
-                    .contains(new Wiretap.Announcement(MAC_1, V6, MAC_1))
-                    .contains(new Wiretap.Announcement(MAC_2, V6, MAC_2));
+                    .contains(new PacketCapture.Announcement(MAC_1, V6, MAC_1))
+                    .contains(new PacketCapture.Announcement(MAC_2, V6, MAC_2));
         }
     }
 
@@ -179,12 +179,12 @@ class VirtualIpTest {
         return Objects.requireNonNull(IpAddress.parse(text));
     }
 
-    private static List<Wiretap.Advert> sentBy(Wiretap tap, String sender) throws Exception {
+    private static List<PacketCapture.Advert> sentBy(PacketCapture tap, String sender) throws Exception {
         return tap.adverts().stream().filter(each -> each.sender().equals(sender)).toList();
     }
 
     /** Waits for adverts, since the capture lags behind the transmission. */
-    private static void awaitAdverts(Lan lan, Wiretap tap, String... senders) throws Exception {
+    private static void awaitAdverts(Lan lan, PacketCapture tap, String... senders) throws Exception {
         for (String sender : senders) {
             lan.await("an advert from " + sender, () -> !sentBy(tap, sender).isEmpty());
         }
@@ -192,7 +192,7 @@ class VirtualIpTest {
 
     /** Checks RFC 9568 sections 5.1.1 and 5.1.2, and the receiver's checks (section 7.1). */
     private static void assertAdverts(
-            Wiretap tap, RouterConfig config, String sender, String sourceMac) throws Exception {
+            PacketCapture tap, RouterConfig config, String sender, String sourceMac) throws Exception {
         boolean v6 = config.v6();
         assertThat(sentBy(tap, sender))
                 .isNotEmpty()
@@ -205,14 +205,14 @@ class VirtualIpTest {
                                     .hasToString(v6 ? "ff02::12" : "224.0.0.18");
                             assertThat(advert.datagram().hopLimit()).isEqualTo(255);
                             assertThat(AdvertReader.read(advert.datagram(), config.policy(null)))
-                                    .isInstanceOf(Reading.Accepted.class);
+                                    .isInstanceOf(AdvertResult.Accepted.class);
                         });
     }
 
     @Test
-    void unicast_takesOver_andOthersHearNothing() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+    void unicast_takesOver_andOthersReceiveNothing() throws Exception {
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, unicast(1)));
             LabProcess _ = lan.aplomb(2, router(100, unicast(2)));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -224,8 +224,8 @@ class VirtualIpTest {
     }
 
     @Test
-    void masterStopped_hangs_itsAddressGoesByItself() throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
+    void masterSuspended_itsAddressExpires() throws Exception {
+        try (Lan lan = new Lan(directory, 2)) {
             LabProcess first = lan.aplomb(1, router(150, FAST));
             LabProcess _ = lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -238,8 +238,8 @@ class VirtualIpTest {
 
     @Test
     void masterEnded_handsOverAndLeavesNothing() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, FAST));
             LabProcess _ = lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -258,7 +258,7 @@ class VirtualIpTest {
 
     @Test
     void interfaceDown_isAFault_andItsEndBringsTheMasterBack() throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
+        try (Lan lan = new Lan(directory, 2)) {
             LabProcess _ = lan.aplomb(1, router(150, FAST));
             LabProcess _ = lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -271,7 +271,7 @@ class VirtualIpTest {
 
     @Test
     void syncGroup_movesAsOne() throws Exception {
-        try (Lan lan = new Lan(folder, 2, 2)) {
+        try (Lan lan = new Lan(directory, 2, 2)) {
             LabProcess _ = lan.aplomb(1, group(150, FAST));
             LabProcess _ = lan.aplomb(2, group(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -287,7 +287,7 @@ class VirtualIpTest {
 
     @Test
     void thirdNode_takesOverLast() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
+        try (Lan lan = new Lan(directory, 3)) {
             LabProcess first = lan.aplomb(1, router(150, FAST));
             LabProcess second = lan.aplomb(2, router(100, FAST));
             LabProcess _ = lan.aplomb(3, router(50, FAST));
@@ -302,9 +302,9 @@ class VirtualIpTest {
     }
 
     @Test
-    void nopreempt_leavesTheMasterInPeaceWhileItLives() throws Exception {
-        try (Lan lan = new Lan(folder, 3)) {
-            Wiretap tap = lan.tap(3);
+    void nopreempt_doesNotPreemptALiveMaster() throws Exception {
+        try (Lan lan = new Lan(directory, 3)) {
+            PacketCapture tap = lan.tap(3);
             LabProcess worse = lan.aplomb(2, router(100, SLOWER));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
             LabProcess _ = lan.aplomb(1, router(150, SLOWER + "\n nopreempt"));
@@ -321,20 +321,20 @@ class VirtualIpTest {
 
     @Test
     void preemptDelay_isWaitedFor() throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
+        try (Lan lan = new Lan(directory, 2)) {
             LabProcess _ = lan.aplomb(2, router(100, SLOWER));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
             LabProcess _ = lan.aplomb(1, router(150, SLOWER + "\n preempt_delay 3"));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             Duration waited =
                     Duration.between(
-                            said(lan, "INITIALIZE -> BACKUP"), said(lan, "BACKUP -> MASTER"));
+                            loggedAt(lan, "INITIALIZE -> BACKUP"), loggedAt(lan, "BACKUP -> MASTER"));
             assertThat(waited).isGreaterThan(Duration.ofMillis(2_900));
         }
     }
 
     /** Returns the time at which machine 1 logged the text. */
-    private static LocalDateTime said(Lan lan, String text) throws Exception {
+    private static LocalDateTime loggedAt(Lan lan, String text) throws Exception {
         String line =
                 Files.readAllLines(lan.log(1)).stream()
                         .filter(each -> each.contains(text))
@@ -347,8 +347,8 @@ class VirtualIpTest {
     @ParameterizedTest
     @ValueSource(strings = {"weight 2", "weight -10"})
     void scriptFails_weightDecides(String weight) throws Exception {
-        try (Lan lan = new Lan(folder, 2)) {
-            Path well = Files.createFile(folder.resolve("well"));
+        try (Lan lan = new Lan(directory, 2)) {
+            Path well = Files.createFile(directory.resolve("well"));
             String script =
                     """
                     vrrp_script check {

@@ -33,7 +33,7 @@ class VirtualServerTest {
     /** Client timeout, far above what a busy machine needs. */
     private static final int LIMIT_MS = 20_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
     void tools() {
@@ -48,17 +48,17 @@ class VirtualServerTest {
             LabProcess _ = serve(lan, 4);
             LabProcess third = serve(lan, 5);
             LabProcess aplomb = director(lan, service("lb_algo wrr", 2, 1, 1));
-            lan.await("all answer", () -> ask(lan, 8).containsAll(List.of("3", "4", "5")));
-            List<String> answers = ask(lan, 12);
-            assertThat(Collections.frequency(answers, "3")).isEqualTo(6);
-            assertThat(Collections.frequency(answers, "4")).isEqualTo(3);
-            assertThat(Collections.frequency(answers, "5")).isEqualTo(3);
+            lan.await("all answer", () -> request(lan, 8).containsAll(List.of("3", "4", "5")));
+            List<String> responses = request(lan, 12);
+            assertThat(Collections.frequency(responses, "3")).isEqualTo(6);
+            assertThat(Collections.frequency(responses, "4")).isEqualTo(3);
+            assertThat(Collections.frequency(responses, "5")).isEqualTo(3);
 
             third.kill();
             lan.awaitLog(DIRECTOR, "[192.168.2.15]:tcp:7070 removed from");
-            assertThat(ask(lan, 9)).containsOnly("3", "4");
+            assertThat(request(lan, 9)).containsOnly("3", "4");
             LabProcess _ = serve(lan, 5);
-            lan.await("it is back", () -> ask(lan, 4).contains("5"));
+            lan.await("it is back", () -> request(lan, 4).contains("5"));
 
             aplomb.signal(Signal.TERM);
             lan.awaitExit(aplomb, 0);
@@ -67,26 +67,26 @@ class VirtualServerTest {
     }
 
     @Test
-    void sorryServer_answersWhileThereIsNoQuorum_andScriptsAreTold() throws Exception {
+    void sorryServer_respondsWhileThereIsNoQuorum_andScriptsAreNotified() throws Exception {
         try (Lan lan = network()) {
             LabProcess first = serve(lan, 3);
             LabProcess _ = serve(lan, 4);
             LabProcess _ = serve(lan, 5);
-            Path told = folder.resolve("told");
+            Path reported = directory.resolve("told");
             String options =
                     "lb_algo rr\n quorum 2\n sorry_server 192.168.2.15 7070\n"
-                            + " quorum_down \"/usr/bin/touch %s-down\"\n".formatted(told)
-                            + " quorum_up \"/usr/bin/touch %s-up\"".formatted(told);
+                            + " quorum_down \"/usr/bin/touch %s-down\"\n".formatted(reported)
+                            + " quorum_up \"/usr/bin/touch %s-up\"".formatted(reported);
             LabProcess _ = director(lan, service(options, 1, 1));
-            lan.await("both answer", () -> ask(lan, 4).containsAll(List.of("3", "4")));
-            Path up = folder.resolve("told-up");
+            lan.await("both answer", () -> request(lan, 4).containsAll(List.of("3", "4")));
+            Path up = directory.resolve("told-up");
             lan.await("quorum_up has run", () -> Files.exists(up));
 
             first.kill();
-            lan.await("sorry", () -> ask(lan, 2).equals(List.of("5", "5")));
-            lan.await("quorum_down has run", () -> Files.exists(folder.resolve("told-down")));
+            lan.await("sorry", () -> request(lan, 2).equals(List.of("5", "5")));
+            lan.await("quorum_down has run", () -> Files.exists(directory.resolve("told-down")));
             LabProcess _ = serve(lan, 3);
-            lan.await("both again", () -> ask(lan, 2).containsAll(List.of("3", "4")));
+            lan.await("both again", () -> request(lan, 2).containsAll(List.of("3", "4")));
         }
     }
 
@@ -97,17 +97,17 @@ class VirtualServerTest {
             servers.add(serve(lan, 3));
             servers.add(serve(lan, 4));
             LabProcess _ = director(lan, service("lb_algo rr\n persistence_timeout 300", 1, 1));
-            lan.await("an answer", () -> !ask(lan, 1).getFirst().isEmpty());
-            String bound = ask(lan, 1).getFirst();
-            assertThat(ask(lan, 6)).containsOnly(bound);
+            lan.await("an answer", () -> !request(lan, 1).getFirst().isEmpty());
+            String bound = request(lan, 1).getFirst();
+            assertThat(request(lan, 6)).containsOnly(bound);
 
             int dying = Integer.parseInt(bound);
             servers.get(dying - 3).kill();
             String other = Integer.toString(7 - dying);
-            lan.await("the other one", () -> ask(lan, 1).equals(List.of(other)));
+            lan.await("the other one", () -> request(lan, 1).equals(List.of(other)));
             LabProcess _ = serve(lan, dying);
             lan.awaitLog(DIRECTOR, "[192.168.2.1%d]:tcp:7070 added to".formatted(dying));
-            assertThat(ask(lan, 6)).containsOnly(other);
+            assertThat(request(lan, 6)).containsOnly(other);
         }
     }
 
@@ -115,37 +115,37 @@ class VirtualServerTest {
     void withoutServers_connectionsAreRefused_notGivenToThisMachine() throws Exception {
         try (Lan lan = network()) {
             LabProcess _ = serve(lan, DIRECTOR);
-            lan.await("the director itself", () -> ask(lan, 1).equals(List.of("1")));
+            lan.await("the director itself", () -> request(lan, 1).equals(List.of("1")));
             LabProcess _ = director(lan, service("lb_algo rr", 1, 1));
             lan.awaitLog(DIRECTOR, "has lost its quorum");
-            lan.await("refused", () -> ask(lan, 1).equals(List.of("")));
+            lan.await("refused", () -> request(lan, 1).equals(List.of("")));
         }
     }
 
     @Test
-    void killed_theKernelGoesOn_andTheNextStartTakesOver() throws Exception {
+    void killed_theKernelKeepsForwarding_andTheNextStartTakesOver() throws Exception {
         try (Lan lan = network()) {
             LabProcess _ = serve(lan, 3);
             String other =
                     "virtual_server 192.168.1.100 81 {\n lb_algo rr\n lb_kind NAT\n"
                             + " protocol TCP\n real_server 192.168.2.13 7070 {\n }\n}\n";
             LabProcess aplomb = director(lan, service("lb_algo rr", 1) + other);
-            lan.await("an answer", () -> ask(lan, 1).equals(List.of("3")));
+            lan.await("an answer", () -> request(lan, 1).equals(List.of("3")));
             assertThat(nft(lan)).contains("tcp-192.168.1.100-81");
             aplomb.kill();
-            assertThat(ask(lan, 1)).containsExactly("3");
+            assertThat(request(lan, 1)).containsExactly("3");
             LabProcess next = director(lan, service("lb_algo rr", 1));
             lan.await("only the new", () -> !nft(lan).contains("tcp-192.168.1.100-81"));
-            assertThat(ask(lan, 1)).containsExactly("3");
+            assertThat(request(lan, 1)).containsExactly("3");
 
             lan.reload(DIRECTOR, next, service("lb_algo sh", 1), "configuration reloaded");
             assertThat(nft(lan)).contains("jhash ip saddr");
-            assertThat(ask(lan, 1)).containsExactly("3");
+            assertThat(request(lan, 1)).containsExactly("3");
         }
     }
 
     @Test
-    void whatThisKernelCannot_isRefusedByName() throws Exception {
+    void featureUnsupportedByTheKernel_isRefusedByName() throws Exception {
         try (Lan lan = network()) {
             LabProcess aplomb = director(lan, service("lb_algo wlc", 1));
             lan.awaitExit(aplomb, 1);
@@ -167,13 +167,13 @@ class VirtualServerTest {
                 serveUdp(lan, machine);
             }
             LabProcess _ = director(lan, service("lb_algo rr", 1, 1).replace("TCP\n", "UDP\n"));
-            String bound = answerByUdp(lan);
-            assertThat(answerByUdp(lan)).isEqualTo(bound);
+            String bound = udpResponse(lan);
+            assertThat(udpResponse(lan)).isEqualTo(bound);
 
             int leaving = Integer.parseInt(bound);
             checked.get(leaving - 3).kill();
             String other = Integer.toString(7 - leaving);
-            lan.await("the other one", () -> askUdp(lan).equals(other));
+            lan.await("the other one", () -> requestUdp(lan).equals(other));
         }
     }
 
@@ -184,31 +184,31 @@ class VirtualServerTest {
                         "udp",
                         RequiredTool.path("socat").toString(),
                         "UDP4-RECVFROM:" + PORT + ",fork",
-                        "EXEC:cat " + folder.resolve("number-" + machine));
+                        "EXEC:cat " + directory.resolve("number-" + machine));
         lan.await(
                 "machine " + machine + " listens",
                 () -> lan.output(machine, "ss", "-lunH").contains(":" + PORT));
     }
 
     /** Repeats the request if a busy machine takes longer than the client waits. */
-    private static String answerByUdp(Lan lan) throws Exception {
-        AtomicReference<String> answer = new AtomicReference<>("");
+    private static String udpResponse(Lan lan) throws Exception {
+        AtomicReference<String> response = new AtomicReference<>("");
         lan.await(
                 "an answer",
                 () -> {
-                    answer.set(askUdp(lan));
-                    return !answer.get().isEmpty();
+                    response.set(requestUdp(lan));
+                    return !response.get().isEmpty();
                 });
-        return answer.get();
+        return response.get();
     }
 
-    private static String askUdp(Lan lan) throws Exception {
+    private static String requestUdp(Lan lan) throws Exception {
         String to = "UDP4:%s:%d,sourceport=5555".formatted(SERVICE, PORT);
         return lan.output(CLIENT, "sh", "-c", "echo question | socat -T1 - " + to).strip();
     }
 
     @Test
-    void running_tellsWhoServes() throws Exception {
+    void running_reportsTheActiveServers() throws Exception {
         try (Lan lan = network()) {
             LabProcess _ = serve(lan, 3);
             String configuration = VirtualIp.GLOBAL + service("lb_algo wrr", 2, 1);
@@ -244,18 +244,18 @@ class VirtualServerTest {
     }
 
     @Test
-    void whatThisKernelCannot_isServedByTheProxy_ifAsked() throws Exception {
+    void featureUnsupportedByTheKernel_isServedByTheProxy_ifRequested() throws Exception {
         try (Lan lan = network()) {
             LabProcess first = serve(lan, 3);
             LabProcess _ = serve(lan, 4);
             String direct = service("lb_algo wlc", 1, 1).replace("lb_kind NAT", "lb_kind DR");
             LabProcess aplomb =
                     lan.aplomb(DIRECTOR, VirtualIp.GLOBAL + direct, "--lvs-fallback", "proxy");
-            lan.await("both answer", () -> ask(lan, 4).containsAll(List.of("3", "4")));
+            lan.await("both answer", () -> request(lan, 4).containsAll(List.of("3", "4")));
             first.kill();
-            lan.await("the other", () -> ask(lan, 4).equals(List.of("4", "4", "4", "4")));
+            lan.await("the other", () -> request(lan, 4).equals(List.of("4", "4", "4", "4")));
             LabProcess _ = serve(lan, 3);
-            lan.await("both again", () -> ask(lan, 4).containsAll(List.of("3", "4")));
+            lan.await("both again", () -> request(lan, 4).containsAll(List.of("3", "4")));
             aplomb.signal(Signal.TERM);
             lan.awaitExit(aplomb, 0);
         }
@@ -270,21 +270,21 @@ class VirtualServerTest {
             LabProcess _ = serve(lan, 4);
             LabProcess aplomb = director(lan, service("lb_algo rr", 1));
             lan.awaitLog(DIRECTOR, "has its quorum");
-            try (Socket talk = lan.connect(CLIENT, SERVICE, PORT, LIMIT_MS)) {
-                say(talk, "before");
+            try (Socket connection = lan.connect(CLIENT, SERVICE, PORT, LIMIT_MS)) {
+                echo(connection, "before");
                 String other = service("lb_algo wrr", 1).replace("192.168.2.13", "192.168.2.14");
                 lan.reload(DIRECTOR, aplomb, VirtualIp.GLOBAL + other, "configuration reloaded");
-                assertThat(ask(lan, 2)).containsOnly("4");
-                say(talk, "afterwards");
+                assertThat(request(lan, 2)).containsOnly("4");
+                echo(connection, "afterwards");
             }
         }
     }
 
     /** Sends a line and checks that the connection echoes it. */
-    private static void say(Socket talk, String word) throws IOException {
-        byte[] octets = word.getBytes(StandardCharsets.US_ASCII);
-        talk.getOutputStream().write(octets);
-        assertThat(talk.getInputStream().readNBytes(octets.length)).isEqualTo(octets);
+    private static void echo(Socket connection, String message) throws IOException {
+        byte[] bytes = message.getBytes(StandardCharsets.US_ASCII);
+        connection.getOutputStream().write(bytes);
+        assertThat(connection.getInputStream().readNBytes(bytes.length)).isEqualTo(bytes);
     }
 
     @Test
@@ -292,8 +292,8 @@ class VirtualServerTest {
         try (Lan lan = network()) {
             StringBuilder servers = new StringBuilder();
             for (int server = 3; server <= 4; server++) {
-                Path alive = Files.createFile(folder.resolve("alive-" + server));
-                Path number = folder.resolve("number-" + server);
+                Path alive = Files.createFile(directory.resolve("alive-" + server));
+                Path number = directory.resolve("number-" + server);
                 Files.writeString(number, Integer.toString(server));
                 LabProcess _ =
                         lan.start(
@@ -325,21 +325,21 @@ class VirtualServerTest {
                             %s}
                             """
                                     .formatted(SERVICE, PORT, servers));
-            lan.await("both answer", () -> askUdp(lan, 4).containsAll(List.of("3", "4")));
-            Files.delete(folder.resolve("alive-3"));
+            lan.await("both answer", () -> requestUdp(lan, 4).containsAll(List.of("3", "4")));
+            Files.delete(directory.resolve("alive-3"));
             lan.awaitLog(DIRECTOR, "[192.168.2.13]:udp:7070 removed from");
-            assertThat(askUdp(lan, 4)).containsOnly("4");
+            assertThat(requestUdp(lan, 4)).containsOnly("4");
         }
     }
 
     /** Sends datagrams, each from its own port, and waits for a response to each. */
-    private static List<String> askUdp(Lan lan, int times) throws Exception {
-        List<String> answers = new ArrayList<>();
-        String ask = "exec 3<>/dev/udp/%s/%d; echo x >&3; head -c 1 <&3".formatted(SERVICE, PORT);
+    private static List<String> requestUdp(Lan lan, int times) throws Exception {
+        List<String> responses = new ArrayList<>();
+        String request = "exec 3<>/dev/udp/%s/%d; echo x >&3; head -c 1 <&3".formatted(SERVICE, PORT);
         for (int i = 0; i < times; i++) {
-            answers.add(lan.output(CLIENT, "timeout", "5", "bash", "-c", ask).strip());
+            responses.add(lan.output(CLIENT, "timeout", "5", "bash", "-c", request).strip());
         }
-        return answers;
+        return responses;
     }
 
     @Test
@@ -361,18 +361,18 @@ class VirtualServerTest {
                             .replace("192.168.2.", "fd02::");
             LabProcess _ = director(lan, text);
             String service = "fd00::100";
-            lan.await("both", () -> ask(lan, 4, service).containsAll(List.of("3", "4")));
-            assertThat(ask(lan, 8, service)).containsOnly("3", "4").contains("4");
-            assertThat(Collections.frequency(ask(lan, 8, service), "3")).isEqualTo(6);
+            lan.await("both", () -> request(lan, 4, service).containsAll(List.of("3", "4")));
+            assertThat(request(lan, 8, service)).containsOnly("3", "4").contains("4");
+            assertThat(Collections.frequency(request(lan, 8, service), "3")).isEqualTo(6);
 
             services.getFirst().kill();
-            lan.await("sorry", () -> ask(lan, 2, service).equals(List.of("5", "5")));
+            lan.await("sorry", () -> request(lan, 2, service).equals(List.of("5", "5")));
         }
     }
 
     /** Puts the client on the first network only, and the servers on the second only. */
     private Lan network() throws Exception {
-        Lan lan = new Lan(folder, 5, 2);
+        Lan lan = new Lan(directory, 5, 2);
         String _ = lan.ip(CLIENT, "link set eth1 down");
         for (int server = 3; server <= 5; server++) {
             String _ = lan.ip(server, "link set eth0 down");
@@ -389,7 +389,7 @@ class VirtualServerTest {
     }
 
     private LabProcess serve(Lan lan, int machine, String listening) throws Exception {
-        Path number = folder.resolve("number-" + machine);
+        Path number = directory.resolve("number-" + machine);
         var _ = Files.writeString(number, Integer.toString(machine));
         LabProcess service =
                 lan.start(
@@ -429,15 +429,15 @@ class VirtualServerTest {
     }
 
     /** Connects the given number of times in sequence. */
-    private static List<String> ask(Lan lan, int times) throws Exception {
-        return ask(lan, times, SERVICE);
+    private static List<String> request(Lan lan, int times) throws Exception {
+        return request(lan, times, SERVICE);
     }
 
-    private static List<String> ask(Lan lan, int times, String service) throws Exception {
-        List<String> answers = new ArrayList<>();
+    private static List<String> request(Lan lan, int times, String service) throws Exception {
+        List<String> responses = new ArrayList<>();
         for (int i = 0; i < times; i++) {
-            answers.add(lan.answers(CLIENT, service, PORT, LIMIT_MS));
+            responses.add(lan.responseFrom(CLIENT, service, PORT, LIMIT_MS));
         }
-        return answers;
+        return responses;
     }
 }

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class WireScriptTest {
     private static final Path SCRIPTS =
-            ProjectFolder.root().resolve("tests/system/src/test/vtc").toAbsolutePath();
+            ProjectDirectory.root().resolve("tests/system/src/test/vtc").toAbsolutePath();
 
     /** Time limit for one script; generous because it starts a JVM on a possibly busy host. */
     private static final int LIMIT_S = 60;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @TestFactory
     Stream<DynamicTest> script_playedAgainstAplomb_passes() throws IOException {
@@ -44,7 +44,7 @@ class WireScriptTest {
 
     private Stream<DynamicTest> tests(Path program) throws IOException {
         // The launcher selects its command by the name it is invoked with.
-        Path haproxy = folder.resolve("haproxy");
+        Path haproxy = directory.resolve("haproxy");
         var _ = Files.createSymbolicLink(haproxy, program);
         return scripts().stream()
                 .map(
@@ -64,7 +64,7 @@ class WireScriptTest {
     }
 
     private void play(Path script, Path haproxy) throws IOException, InterruptedException {
-        Path log = Files.createTempFile(folder, "script", ".log");
+        Path log = Files.createTempFile(directory, "script", ".log");
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 RequiredTool.path("varnishtest").toString(),

@@ -33,7 +33,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 public final class Chromium implements AutoCloseable {
 
     /** Generous for busy machines; a page that is ready causes no wait. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** A strong reference, since an unreferenced logger loses its level. */
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
@@ -53,15 +53,15 @@ public final class Chromium implements AutoCloseable {
             """;
 
     private final ChromeDriver driver;
-    private final Path folder;
+    private final Path directory;
 
-    private Chromium(ChromeDriver driver, Path folder) {
+    private Chromium(ChromeDriver driver, Path directory) {
         this.driver = driver;
-        this.folder = folder;
+        this.directory = directory;
     }
 
-    /** Starts a browser with English as its language. Skips the test if none is installed. @param folder an empty directory for the browser's profile */
-    public static Chromium start(Path folder) {
+    /** Starts a browser with English as its language. Skips the test if none is installed. @param directory an empty directory for the browser's profile */
+    public static Chromium start(Path directory) {
         Path browser = RequiredTool.path("chromium");
         Path program = RequiredTool.path("chromedriver");
         SELENIUM.setLevel(Level.SEVERE);
@@ -78,7 +78,7 @@ public final class Chromium implements AutoCloseable {
                 "--hide-scrollbars",
                 "--lang=en",
                 "--window-size=1440,1000",
-                "--user-data-dir=" + folder.toAbsolutePath());
+                "--user-data-dir=" + directory.toAbsolutePath());
         if (isRoot()) {
             options.addArguments("--no-sandbox"); // Chromium refuses to run its sandbox as root.
         }
@@ -89,10 +89,10 @@ public final class Chromium implements AutoCloseable {
                 new ChromeDriverService.Builder()
                         .usingDriverExecutable(program.toFile())
                         .usingPort(Ports.free())
-                        .withTimeout(PATIENCE)
+                        .withTimeout(TIMEOUT)
                         .withSilent(true)
                         .build();
-        return new Chromium(new ChromeDriver(service, options), folder);
+        return new Chromium(new ChromeDriver(service, options), directory);
     }
 
     private static boolean isRoot() {
@@ -109,7 +109,7 @@ public final class Chromium implements AutoCloseable {
     }
 
     /** Deletes the cookies of the current page's host, which logs the user out. */
-    public void forget() {
+    public void deleteCookies() {
         driver.manage().deleteAllCookies();
     }
 
@@ -119,20 +119,20 @@ public final class Chromium implements AutoCloseable {
     }
 
     /** Waits until the page shows the text. */
-    public void await(String words) {
-        until("'" + words + "' on the page", () -> text("body").contains(words));
+    public void await(String expected) {
+        until("'" + expected + "' on the page", () -> text("body").contains(expected));
     }
 
     /** Waits until a condition holds. */
-    public void until(String what, Supplier<Boolean> isSo) {
+    public void until(String description, Supplier<Boolean> condition) {
         try {
-            new WebDriverWait(driver, PATIENCE, Duration.ofMillis(20))
+            new WebDriverWait(driver, TIMEOUT, Duration.ofMillis(20))
                     .ignoring(StaleElementReferenceException.class)
                     .ignoring(ElementNotInteractableException.class)
-                    .until(_ -> isSo.get());
+                    .until(_ -> condition.get());
         } catch (TimeoutException late) {
             throw new AssertionError(
-                    "not seen: " + what + "; the page says:\n" + text("body") + "\n" + problems(),
+                    "not seen: " + description + "; the page says:\n" + text("body") + "\n" + problems(),
                     late);
         }
     }
@@ -182,23 +182,23 @@ public final class Chromium implements AutoCloseable {
 
     /** Runs an asynchronous script and returns its result. @param script the body of an async function */
     public Object run(String script) {
-        Object answer =
+        Object result =
                 driver.executeAsyncScript(
                         "const done = arguments[arguments.length - 1];(async () => {"
                                 + script
                                 + "})().then(value => done({value}), error => done({error:"
                                 + " String(error)}));");
-        if (answer instanceof Map<?, ?> told) {
-            if (told.get("error") != null) {
-                throw new JavascriptException(String.valueOf(told.get("error")));
+        if (result instanceof Map<?, ?> reply) {
+            if (reply.get("error") != null) {
+                throw new JavascriptException(String.valueOf(reply.get("error")));
             }
-            return told.get("value") == null ? "" : told.get("value");
+            return reply.get("value") == null ? "" : reply.get("value");
         }
-        throw new AssertionError("no answer: " + answer);
+        throw new AssertionError("no answer: " + result);
     }
 
     /** Saves a screenshot of the window. */
-    public void photograph(Path file) throws IOException {
+    public void screenshot(Path file) throws IOException {
         Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
     }
 
@@ -216,6 +216,6 @@ public final class Chromium implements AutoCloseable {
     @Override
     public void close() {
         driver.quit();
-        Orphans.end(folder);
+        LeftoverProcesses.killAll(directory);
     }
 }

@@ -10,10 +10,10 @@ public final class DocumentedText {
     private DocumentedText() {}
 
     /** Returns the fenced block that starts with the given text. */
-    public static String block(String page, String begin) throws IOException {
+    public static String block(String page, String prefix) throws IOException {
         return Arrays.stream(
-                        Files.readString(ProjectFolder.root().resolve(page)).split("(?m)^```\n"))
-                .filter(block -> block.startsWith(begin))
+                        Files.readString(ProjectDirectory.root().resolve(page)).split("(?m)^```\n"))
+                .filter(block -> block.startsWith(prefix))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no block that starts with the expected text"));
     }

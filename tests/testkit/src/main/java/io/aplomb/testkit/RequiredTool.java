@@ -17,10 +17,10 @@ public final class RequiredTool {
 
     static Path path(String program, Map<String, String> environment) {
         // Servers are in sbin, which is often not on an ordinary user's PATH.
-        String folders = environment.getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin";
-        for (String folder : folders.split(":")) {
-            Path file = Path.of(folder, program);
-            if (!folder.isEmpty() && Files.isRegularFile(file) && Files.isExecutable(file)) {
+        String directories = environment.getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin";
+        for (String directory : directories.split(":")) {
+            Path file = Path.of(directory, program);
+            if (!directory.isEmpty() && Files.isRegularFile(file) && Files.isExecutable(file)) {
                 return file;
             }
         }

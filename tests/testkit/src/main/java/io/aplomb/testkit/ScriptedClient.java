@@ -22,7 +22,7 @@ public final class ScriptedClient {
     /** Connects using the caller's socket, such as a TLS socket. */
     public static Wire connect(Socket socket, SocketAddress address) {
         try {
-            socket.connect(address, Wire.PATIENCE_MS);
+            socket.connect(address, Wire.TIMEOUT_MS);
             return new Wire(socket);
         } catch (ConnectException refused) {
             throw new UncheckedIOException(refused);

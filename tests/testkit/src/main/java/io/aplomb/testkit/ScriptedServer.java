@@ -36,7 +36,7 @@ public final class ScriptedServer implements Closeable {
             ServerSocket socket = new ServerSocket();
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BACKLOG);
-            socket.setSoTimeout(Wire.PATIENCE_MS);
+            socket.setSoTimeout(Wire.TIMEOUT_MS);
             return new ScriptedServer(socket);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

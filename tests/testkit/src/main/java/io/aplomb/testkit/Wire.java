@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.OptionalInt;
 
-/** One end of a TCP connection that a test drives step by step, sending and expecting bytes. Strings are ISO 8859-1. Reads time out after {@value #PATIENCE_MS} ms, and any deviation from the script throws {@link AssertionError}. Not thread-safe. */
+/** One end of a TCP connection that a test drives step by step, sending and expecting bytes. Strings are ISO 8859-1. Reads time out after {@value #TIMEOUT_MS} ms, and any deviation from the script throws {@link AssertionError}. Not thread-safe. */
 public final class Wire implements Closeable {
 
     /** Generous even for a busy machine; only failures take this long. */
-    static final int PATIENCE_MS = 60_000;
+    static final int TIMEOUT_MS = 60_000;
 
     private static final int LINGER_RESET = 0;
 
@@ -25,7 +25,7 @@ public final class Wire implements Closeable {
     Wire(Socket socket) {
         this.socket = socket;
         try {
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             socket.setTcpNoDelay(true);
             this.in = socket.getInputStream();
         } catch (IOException failure) {
@@ -52,9 +52,9 @@ public final class Wire implements Closeable {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    public Wire send(byte[] octets) {
+    public Wire send(byte[] bytes) {
         try {
-            socket.getOutputStream().write(octets);
+            socket.getOutputStream().write(bytes);
             return this;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -87,8 +87,8 @@ public final class Wire implements Closeable {
     /** Reads one byte; empty at the end of the stream. */
     private OptionalInt readOne() {
         try {
-            int octet = in.read();
-            return octet < 0 ? OptionalInt.empty() : OptionalInt.of(octet);
+            int value = in.read();
+            return value < 0 ? OptionalInt.empty() : OptionalInt.of(value);
         } catch (IOException failure) {
             throw new AssertionError("while reading", failure);
         }
@@ -98,11 +98,11 @@ public final class Wire implements Closeable {
     public String readUntil(String end) {
         StringBuilder got = new StringBuilder();
         while (got.length() < end.length() || got.lastIndexOf(end) != got.length() - end.length()) {
-            OptionalInt octet = readOne();
-            if (octet.isEmpty()) {
+            OptionalInt value = readOne();
+            if (value.isEmpty()) {
                 throw new AssertionError("the stream ended after " + quoted(got.toString()));
             }
-            got.append((char) octet.getAsInt());
+            got.append((char) value.getAsInt());
         }
         return got.toString();
     }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.expr;
 
-/** One parameter of a fetch or converter. @param name the name used in messages and documentation @param least the smallest value of a numeric parameter @param most the largest value of a numeric parameter */
-public record Parameter(String name, ArgumentType type, boolean required, long least, long most) {
+/** One parameter of a fetch or converter. @param name the name used in messages and documentation @param min the smallest value of a numeric parameter @param max the largest value of a numeric parameter */
+public record Parameter(String name, ArgumentType type, boolean required, long min, long max) {
 
     /** Returns a required parameter. */
     public static Parameter required(String name, ArgumentType type) {

@@ -110,11 +110,11 @@ public final class SampleExpression {
                                 && !context.isNotHttp())
                         || (requires().contains(Requirement.RESPONSE_HEAD)
                                 && context.responseHead() == null);
-        return headMissing || (fetch.mayChange(context) && !isJudged(context));
+        return headMissing || (fetch.mayChange(context) && !hasParserResult(context));
     }
 
     /** Returns whether a message-parsing converter has produced its result. Such a converter yields nothing until it has enough input, and further input does not change the result. */
-    private boolean isJudged(SampleContext context) {
+    private boolean hasParserResult(SampleContext context) {
         return steps.stream().anyMatch(step -> PARSERS.contains(step.signature().name()))
                 && evaluate(context) != null;
     }

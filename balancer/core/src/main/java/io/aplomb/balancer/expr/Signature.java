@@ -25,7 +25,7 @@ public record Signature(
     }
 
     /** Returns the output type for an input type. A converter from ANY to ANY preserves the type. */
-    public SampleType outputFor(SampleType taken) {
-        return input == SampleType.ANY && output == SampleType.ANY ? taken : output;
+    public SampleType outputFor(SampleType inputType) {
+        return input == SampleType.ANY && output == SampleType.ANY ? inputType : output;
     }
 }

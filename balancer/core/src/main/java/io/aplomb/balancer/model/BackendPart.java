@@ -28,7 +28,7 @@ public record BackendPart(
         @Nullable String serverStateFile,
         @Nullable ServersFile serversFile,
         @Nullable FastCgiApp fastCgi,
-        @Nullable Holding hold) {
+        @Nullable HoldLimits hold) {
 
     public BackendPart {
         servers = List.copyOf(servers);

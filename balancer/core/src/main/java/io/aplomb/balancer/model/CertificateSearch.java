@@ -5,13 +5,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings for locating certificates and their related files (manual 3.1). @param extras {@code ssl-load-extra-files} @param dropsExtension {@code ssl-load-extra-del-ext} @param issuerFolders {@code issuers-chain-path} @param skipsRoots {@code ssl-skip-self-issued-ca} @param keyFiles {@code ssl-key-file}: key files by certificate file */
+/** Settings for locating certificates and their related files (manual 3.1). @param extras {@code ssl-load-extra-files} @param dropsExtension {@code ssl-load-extra-del-ext} @param issuerDirectories {@code issuers-chain-path} @param skipsRoots {@code ssl-skip-self-issued-ca} @param keyFiles {@code ssl-key-file}: key files by certificate file */
 public record CertificateSearch(
         @Nullable String crtBase,
         @Nullable String caBase,
         List<Extra> extras,
         boolean dropsExtension,
-        List<String> issuerFolders,
+        List<String> issuerDirectories,
         boolean skipsRoots,
         Map<String, String> keyFiles) {
 
@@ -24,7 +24,7 @@ public record CertificateSearch(
 
     public CertificateSearch {
         extras = List.copyOf(extras);
-        issuerFolders = List.copyOf(issuerFolders);
+        issuerDirectories = List.copyOf(issuerDirectories);
         keyFiles = Map.copyOf(keyFiles);
     }
 
@@ -48,22 +48,22 @@ public record CertificateSearch(
     }
 
     /** Returns the candidate paths of a certificate's key, in search order. */
-    public List<String> keyPlaces(String certificate) {
+    public List<String> keyPaths(String certificate) {
         String named = keyFiles.get(certificate);
-        return named == null ? KeyPlaces.of(certificate) : List.of(named);
+        return named == null ? KeyFilePaths.of(certificate) : List.of(named);
     }
 
     /** Resolves the path of a certificate in a {@code crt-list}. */
     public String certificate(String name) {
-        return under(crtBase, name);
+        return resolve(crtBase, name);
     }
 
     /** Resolves the path of a {@code ca-file} or {@code crl-file} in a {@code crt-list}. */
     public String trustFile(String name) {
-        return name.equals(SYSTEM_CA) ? name : under(caBase, name);
+        return name.equals(SYSTEM_CA) ? name : resolve(caBase, name);
     }
 
-    private static String under(@Nullable String base, String name) {
+    private static String resolve(@Nullable String base, String name) {
         return base == null || name.startsWith("/") ? name : base + "/" + name;
     }
 }

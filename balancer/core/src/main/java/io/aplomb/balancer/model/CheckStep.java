@@ -111,10 +111,10 @@ public sealed interface CheckStep {
         record TextFormat(LogFormat text) implements Expectation {}
 
         /** Raw bytes at any position. */
-        record Octets(Bytes octets) implements Expectation {}
+        record Binary(Bytes bytes) implements Expectation {}
 
         /** Bytes given by a format that renders hexadecimal digits. */
-        record OctetsFormat(LogFormat digits) implements Expectation {}
+        record BinaryFormat(LogFormat digits) implements Expectation {}
 
         /** An LDAP response to a successful bind. */
         record LdapBound() implements Expectation {}
@@ -123,7 +123,7 @@ public sealed interface CheckStep {
         record AgentHello() implements Expectation {}
 
         /** A pattern matched against the response in hexadecimal. */
-        record OctetsPattern(Pattern pattern) implements Expectation {}
+        record BinaryPattern(Pattern pattern) implements Expectation {}
 
         /** Complete MySQL packets, of which the last is not an error. @param count the number of packets, including the greeting */
         record MySqlPackets(int count) implements Expectation {}

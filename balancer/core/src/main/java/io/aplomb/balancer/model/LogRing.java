@@ -33,11 +33,11 @@ public record LogRing(
         receivers = List.copyOf(receivers);
     }
 
-    /** A syslog server. @param octetCounting whether each line is prefixed with its length (RFC 6587 section 3.4.1) instead of ending in a newline @param tls null for plain TCP, otherwise RFC 5425 @param serverName the SNI name, or null @param source the source address, or null to let the system choose @param sendProxy the PROXY header sent on each connection, which carries no client address */
+    /** A syslog server. @param lengthPrefixed whether each line is prefixed with its length (RFC 6587 section 3.4.1) instead of ending in a newline @param tls null for plain TCP, otherwise RFC 5425 @param serverName the SNI name, or null @param source the source address, or null to let the system choose @param sendProxy the PROXY header sent on each connection, which carries no client address */
     public record Receiver(
             String name,
             EndpointSpec endpoint,
-            boolean octetCounting,
+            boolean lengthPrefixed,
             @Nullable TlsClient tls,
             @Nullable String serverName,
             EndpointSpec.@Nullable Inet source,

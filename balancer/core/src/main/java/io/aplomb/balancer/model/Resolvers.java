@@ -3,14 +3,14 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 
-/** A {@code resolvers} section: name servers for run-time resolution (manual 5.3.2). @param tries how many times an unanswered query is sent @param resolveMs the interval between resolutions of a name @param retryMs the time to wait for a response @param payloadOctets the maximum size of a UDP response */
+/** A {@code resolvers} section: name servers for run-time resolution (manual 5.3.2). @param tries how many times an unanswered query is sent @param resolveMs the interval between resolutions of a name @param retryMs the time to wait for a response @param payloadBytes the maximum size of a UDP response */
 public record Resolvers(
         String name,
         List<NameServer> nameServers,
         int tries,
         long resolveMs,
         long retryMs,
-        int payloadOctets,
+        int payloadBytes,
         Hold hold) {
 
     public Resolvers {

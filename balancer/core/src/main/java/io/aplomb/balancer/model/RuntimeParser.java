@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Parser for additions to a running configuration, using its syntax and its {@code global} and {@code defaults} sections. Thread-safe, but may block on file I/O. */
 public interface RuntimeParser {
 
-    /** Parses the server of {@code add server}. It is disabled by default and does not inherit {@code default-server}. @param words the name, address and parameters @param id the ID to use unless the parameters set one */
-    Server server(String backend, List<String> words, int id) throws RefusedChangeException;
+    /** Parses the server of {@code add server}. It is disabled by default and does not inherit {@code default-server}. @param arguments the name, address and parameters @param id the ID to use unless the parameters set one */
+    Server server(String backend, List<String> arguments, int id) throws RefusedChangeException;
 
     /** Parses new contents of a backend's {@code servers-file}. @param ids supplies the ID for a name unless the line sets one */
     List<ServersFile.Entry> servers(String backend, String text, ToIntFunction<String> ids)

@@ -44,8 +44,8 @@ public record ServerCheck(
         FULLY_DOWN
     }
 
-    /** {@code max-fails} and {@code fail-timeout}: nginx's passive health check. @param failures the number of failed requests after which the server is suspended @param restMs how long it is suspended before it is tried again */
-    public record FailureLimit(int failures, long restMs) {}
+    /** {@code max-fails} and {@code fail-timeout}: nginx's passive health check. @param failures the number of failed requests after which the server is suspended @param suspendMs how long it is suspended before it is tried again */
+    public record FailureLimit(int failures, long suspendMs) {}
 
     /** Layer at which live traffic is observed as a health check. */
     public enum Observe {

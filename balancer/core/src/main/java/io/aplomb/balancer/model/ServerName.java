@@ -5,10 +5,10 @@ import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** DNS resolution settings of a server (manual 5.3). @param name a host name or, with a leading underscore, a service with SRV records (RFC 2782); empty if the server has no name yet @param first the sources of the initial address, in order; the server cannot start if none yields one @param resolvers the resolvers used at run time, or null @param prefersV4 {@code resolve-prefer} @param networks {@code resolve-net}: preferred over other addresses of the same family @param sharesAddresses {@code resolve-opts allow-dup-ip}: other servers of the backend may have the same address @param keepsWeight {@code resolve-opts ignore-weight} */
+/** DNS resolution settings of a server (manual 5.3). @param name a host name or, with a leading underscore, a service with SRV records (RFC 2782); empty if the server has no name yet @param initAddresses the sources of the initial address, in order; the server cannot start if none yields one @param resolvers the resolvers used at run time, or null @param prefersV4 {@code resolve-prefer} @param networks {@code resolve-net}: preferred over other addresses of the same family @param sharesAddresses {@code resolve-opts allow-dup-ip}: other servers of the backend may have the same address @param keepsWeight {@code resolve-opts ignore-weight} */
 public record ServerName(
         String name,
-        List<First> first,
+        List<InitAddress> initAddresses,
         @Nullable Resolvers resolvers,
         boolean prefersV4,
         List<IpNetwork> networks,
@@ -16,7 +16,7 @@ public record ServerName(
         boolean keepsWeight) {
 
     public ServerName {
-        first = List.copyOf(first);
+        initAddresses = List.copyOf(initAddresses);
         networks = List.copyOf(networks);
     }
 
@@ -31,18 +31,18 @@ public record ServerName(
     }
 
     /** One source of the initial address ({@code init-addr}). */
-    public sealed interface First {
+    public sealed interface InitAddress {
 
         /** The address in the state file: {@code last}. */
-        record Last() implements First {}
+        record Last() implements InitAddress {}
 
         /** The system resolver: {@code libc}. */
-        record OfSystem() implements First {}
+        record Libc() implements InitAddress {}
 
         /** A literal address in the configuration. */
-        record Given(IpAddress address) implements First {}
+        record Literal(IpAddress address) implements InitAddress {}
 
         /** {@code none}: the server stays in maintenance until its name resolves. */
-        record Later() implements First {}
+        record Deferred() implements InitAddress {}
     }
 }

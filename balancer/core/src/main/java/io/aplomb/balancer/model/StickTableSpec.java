@@ -21,7 +21,7 @@ public record StickTableSpec(
     }
 
     /** Returns a copy that also stores a server's ID and name. */
-    public StickTableSpec rememberingServers() {
+    public StickTableSpec withServerStores() {
         List<Store> all = new ArrayList<>(stores);
         for (String type : List.of("server_id", "server_key")) {
             if (stores.stream().noneMatch(store -> store.type().equals(type))) {

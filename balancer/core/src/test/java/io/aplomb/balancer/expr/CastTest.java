@@ -41,7 +41,7 @@ final class CastTest {
     }
 
     @Test
-    void cast_integerToAddress_isFourOctets() {
+    void cast_integerToAddress_isFourBytes() {
         assertThat(Value.of(16_909_060L).castTo(SampleType.IPV4))
                 .isEqualTo(Value.of(IpAddress.v4(0x0102_0304)));
         assertThat(Value.of(16_909_060L).castTo(SampleType.IPV6))
@@ -60,7 +60,7 @@ final class CastTest {
     }
 
     @Test
-    void cast_v6ToV4_onlyWhereOneIsInside() {
+    void cast_v6ToV4_requiresEmbeddedV4Address() {
         assertThat(Value.of(IpAddress.v6(0x2001_0db8_0000_0000L, 1)).castTo(SampleType.IPV4))
                 .isNull();
         assertThat(Value.of(IpAddress.v6(0, 0xFFFF_0102_0304L)).castTo(SampleType.IPV4))

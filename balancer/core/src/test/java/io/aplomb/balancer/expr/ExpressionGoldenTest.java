@@ -10,7 +10,7 @@ import io.aplomb.balancer.expr.log.LogFormatParser;
 import io.aplomb.balancer.expr.log.LogUse;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.SampleResources;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostic;
@@ -50,7 +50,7 @@ final class ExpressionGoldenTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void expression_wrong_saysTheSame(List<String> golden) {
+    void expression_invalid_reportsSameError(List<String> golden) {
         Diagnostics out = new Diagnostics();
         assertThat(SampleParser.parse(golden.getFirst(), START, out)).isNull();
         assertThat(out.all()).hasSize(1);
@@ -89,7 +89,7 @@ final class ExpressionGoldenTest {
                         "X-Bin: caf\u00c3\u00a9|{#}\"");
         HttpHead head = Check.present(context.request, "request");
         assertThat(head.fieldCount()).isEqualTo(12);
-        context.requestBody = new CopiedPayload(Octets.of(""), true, -1);
+        context.requestBody = new CopiedPayload(ByteStrings.of(""), true, -1);
         context.variables().set(new VariableName(VariableScope.TXN, "s"), Value.of("variable"));
         context.variables().set(new VariableName(VariableScope.TXN, "n"), Value.of(7));
         return context;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.parser.SampleParser;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostics;
@@ -87,7 +87,7 @@ final class FetchTest {
             })
     void payload_remoteDesktop_isRead(String expression, String expected) {
         FakeContext context = new FakeContext();
-        context.requestPayload = new CopiedPayload(Octets.of(RDP), true, -1);
+        context.requestPayload = new CopiedPayload(ByteStrings.of(RDP), true, -1);
         assertThat(text(expression, context)).isEqualTo(expected);
     }
 
@@ -142,7 +142,7 @@ final class FetchTest {
                 "str(other),table_expire(t) | !none!",
                 "str(other),table_idle(t,7) | 7",
             })
-    void state_figures_areThoseOfTheFacts(String expression, String expected) {
+    void state_metrics_matchTheFacts(String expression, String expected) {
         FakeContext context = new FakeContext();
         context.trackedKey = Value.of("key");
         assertThat(context.tables().tracked(0)).isNotNull();
@@ -203,7 +203,7 @@ final class FetchTest {
     }
 
     private static @Nullable X509Certificate certificate(String file) throws CertificateException {
-        byte[] pem = Octets.of(String.join("\n", Golden.lines(file)) + "\n");
+        byte[] pem = ByteStrings.of(String.join("\n", Golden.lines(file)) + "\n");
         return CertificateFactory.getInstance("X.509")
                                 .generateCertificate(new ByteArrayInputStream(pem))
                         instanceof X509Certificate certificate

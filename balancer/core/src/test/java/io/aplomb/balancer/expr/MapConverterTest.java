@@ -60,7 +60,7 @@ final class MapConverterTest {
     }
 
     @Test
-    void map_wrongFile_isRefusedWithItsLine() {
+    void map_invalidFile_isRejectedWithLineNumber() {
         Diagnostics out = new Diagnostics();
         assertThat(read("str(a),map_str_int(bad.map)", out)).isNull();
         assertThat(out.render()).contains("map file 'bad.map' line 1: 'x' is not of type sint");

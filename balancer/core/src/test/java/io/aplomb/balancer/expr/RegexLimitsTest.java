@@ -19,7 +19,7 @@ class RegexLimitsTest {
     }
 
     @Test
-    void backtrackingWithoutEnd_isNoMatch() {
+    void excessiveBacktracking_isNoMatch() {
         assertThat(finds("a.*a.*a.*a.*a.*b", "a".repeat(1000))).isFalse();
     }
 

@@ -11,7 +11,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +34,16 @@ class ConfigFuzzTest {
                 .forEach(
                         section ->
                                 section.statements()
-                                        .forEach(s -> s.words().forEach(w -> inside(w, lines))));
+                                        .forEach(s -> s.tokens().forEach(w -> inside(w, lines))));
         diagnostics.all().stream().map(Diagnostic::position).forEach(p -> inside(p, lines));
         Check.state(diagnostics.render().length() >= diagnostics.all().size(), "rendered");
     }
 
-    private static void inside(Word word, List<String> lines) {
-        inside(word.position(), lines);
-        int end = word.position().column() - 1 + word.width();
+    private static void inside(ConfigToken token, List<String> lines) {
+        inside(token.position(), lines);
+        int end = token.position().column() - 1 + token.width();
         Check.state(
-                end <= lines.get(word.position().line() - 1).length() + 1, "word past its line");
+                end <= lines.get(token.position().line() - 1).length() + 1, "word past its line");
     }
 
     private static void inside(SourcePosition position, List<String> lines) {

@@ -29,7 +29,7 @@ final class GoldenConfigurationTest {
 
     @ParameterizedTest
     @MethodSource("configurations")
-    void check_configuration_saysWhatIsExpected(Path file) throws IOException {
+    void check_configuration_matchesGoldenFile(Path file) throws IOException {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         Diagnostics diagnostics = new Diagnostics();
         ConfigTree tree =
@@ -38,19 +38,19 @@ final class GoldenConfigurationTest {
                         ReadOptions.of(Map.of("HOME", "/root")),
                         diagnostics);
         ConfigTree effective = KeywordCheck.check(tree, KeywordTable.standard(), diagnostics);
-        StringBuilder said = new StringBuilder(diagnostics.render()).append("-- effective\n");
+        StringBuilder actual = new StringBuilder(diagnostics.render()).append("-- effective\n");
         effective
                 .sections()
                 .forEach(
                         section -> {
-                            said.append(section.label()).append('\n');
+                            actual.append(section.label()).append('\n');
                             section.statements()
-                                    .forEach(s -> said.append("    ").append(s).append('\n'));
+                                    .forEach(s -> actual.append("    ").append(s).append('\n'));
                         });
         Path expected = file.resolveSibling(file.getFileName() + ".expected");
         if (GoldenFiles.isRecording()) {
-            Files.writeString(expected, said.toString());
+            Files.writeString(expected, actual.toString());
         }
-        assertThat(said.toString()).isEqualTo(Files.readString(expected));
+        assertThat(actual.toString()).isEqualTo(Files.readString(expected));
     }
 }

@@ -19,7 +19,7 @@ public final class ModelDump {
     private ModelDump() {}
 
     public static String of(Record model) {
-        return RecordDump.of(model, ModelDump::simpleText, ModelDump::isNothing);
+        return RecordDump.of(model, ModelDump::simpleText, ModelDump::isOmitted);
     }
 
     /** Returns the one-line text of a simple value, or null for other values. */
@@ -39,7 +39,7 @@ public final class ModelDump {
         };
     }
 
-    private static boolean isNothing(Object value) {
+    private static boolean isOmitted(Object value) {
         return switch (value) {
             case SocketOptions options -> options.equals(SocketOptions.NONE);
             case ListenOptions options -> options.equals(ListenOptions.NONE);

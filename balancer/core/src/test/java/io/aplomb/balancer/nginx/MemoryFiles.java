@@ -21,12 +21,12 @@ public record MemoryFiles(Map<String, String> texts) implements NginxFiles {
         String text = texts.get(path);
         return text == null
                 ? new Content.Unreadable("No such file or directory")
-                : new Content.Octets(Bytes.ofUtf8(text));
+                : new Content.Data(Bytes.ofUtf8(text));
     }
 
     @Override
     public List<String> matching(String pattern) {
-        String begin = pattern.substring(0, pattern.indexOf('*'));
-        return texts.keySet().stream().filter(path -> path.startsWith(begin)).sorted().toList();
+        String prefix = pattern.substring(0, pattern.indexOf('*'));
+        return texts.keySet().stream().filter(path -> path.startsWith(prefix)).sorted().toList();
     }
 }

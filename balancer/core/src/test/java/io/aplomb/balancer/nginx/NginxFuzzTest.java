@@ -17,7 +17,7 @@ import java.util.List;
 class NginxFuzzTest {
 
     /** Resolver that returns the same bytes for every path, so that includes are recursive. */
-    private record OneFile(Bytes octets) implements NginxFiles {
+    private record OneFile(Bytes bytes) implements NginxFiles {
         @Override
         public Kind kind(String path) {
             return Kind.FILE;
@@ -25,7 +25,7 @@ class NginxFuzzTest {
 
         @Override
         public Content read(String path) {
-            return new Content.Octets(octets);
+            return new Content.Data(bytes);
         }
 
         @Override

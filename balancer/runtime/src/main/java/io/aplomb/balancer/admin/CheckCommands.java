@@ -1,6 +1,6 @@
 package io.aplomb.balancer.admin;
 
-import static io.aplomb.balancer.admin.CommandSyntax.word;
+import static io.aplomb.balancer.admin.CommandSyntax.token;
 
 import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.observability.stats.ServerAction;
@@ -20,30 +20,30 @@ final class CheckCommands {
     private static final String NO_AGENT = "agent checks are not enabled on this server";
     private static final String NO_CHECK = "health checks are not enabled on this server";
 
-    private final RuntimeCommands.Surroundings around;
+    private final RuntimeCommands.Context context;
 
-    CheckCommands(RuntimeCommands.Surroundings around) {
-        this.around = around;
+    CheckCommands(RuntimeCommands.Context context) {
+        this.context = context;
     }
 
-    String enableAgent(List<String> rest) {
-        return NamedServer.with(
-                around,
-                rest,
+    String enableAgent(List<String> arguments) {
+        return ServerLookup.with(
+                context,
+                arguments,
                 server ->
                         server.config().check().agent() == null
                                 ? "Agent was not configured on this server, cannot enable.\n"
                                 : apply(ServerAction.AGENT_ENABLE, server));
     }
 
-    String disableAgent(List<String> rest) {
-        return NamedServer.with(around, rest, server -> apply(ServerAction.AGENT_DISABLE, server));
+    String disableAgent(List<String> arguments) {
+        return ServerLookup.with(context, arguments, server -> apply(ServerAction.AGENT_DISABLE, server));
     }
 
-    String enableHealth(List<String> rest) {
-        return NamedServer.with(
-                around,
-                rest,
+    String enableHealth(List<String> arguments) {
+        return ServerLookup.with(
+                context,
+                arguments,
                 server ->
                         server.config().check().enabled()
                                 ? apply(ServerAction.CHECK_ENABLE, server)
@@ -51,22 +51,22 @@ final class CheckCommands {
                                         + " enable.\n");
     }
 
-    String disableHealth(List<String> rest) {
-        return NamedServer.with(around, rest, server -> apply(ServerAction.CHECK_DISABLE, server));
+    String disableHealth(List<String> arguments) {
+        return ServerLookup.with(context, arguments, server -> apply(ServerAction.CHECK_DISABLE, server));
     }
 
     private String apply(ServerAction action, ServerRuntime server) {
-        action.apply(server, around.control());
+        action.apply(server, context.control());
         return "";
     }
 
     /** Runs {@code set server BACKEND/SERVER SETTING VALUES}. */
-    String set(String what, ServerRuntime server, List<String> values) {
+    String set(String setting, ServerRuntime server, List<String> values) {
         try {
-            return switch (what) {
+            return switch (setting) {
                 case "agent" -> agent(server, values);
                 case "agent-send" -> agentSend(server, values);
-                default -> move(what, server, values);
+                default -> changeTarget(setting, server, values);
             };
         } catch (RefusedChangeException refused) {
             return refused.reason();
@@ -97,44 +97,44 @@ final class CheckCommands {
             return NO_AGENT + ".\n";
         }
         String text = values.isEmpty() ? "" : values.getFirst();
-        server.askAgentAt(server.agentTarget().withSend(text));
+        server.changeAgentTarget(server.agentTarget().withSend(text));
         return "";
     }
 
     /** Handles {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
-    private static String move(String what, ServerRuntime server, List<String> values)
+    private static String changeTarget(String setting, ServerRuntime server, List<String> values)
             throws RefusedChangeException {
-        boolean agent = what.startsWith("agent");
-        boolean portAlone = what.endsWith("port");
+        boolean agent = setting.startsWith("agent");
+        boolean portOnly = setting.endsWith("port");
         if (values.isEmpty()) {
             return "set server <b>/<s> %s requires %s.\n"
-                    .formatted(what, portAlone ? "a port" : "an address and optionally a port");
+                    .formatted(setting, portOnly ? "a port" : "an address and optionally a port");
         }
         if (agent ? !isAgentOn(server) : !isCheckOn(server)) {
             return agent ? NO_AGENT : NO_CHECK;
         }
-        CheckTarget former = agent ? server.agentTarget().place() : server.checkTarget();
+        CheckTarget previous = agent ? server.agentTarget().location() : server.checkTarget();
         CheckTarget next =
-                portAlone ? former.withPort(port(values.getFirst())) : moved(former, values);
+                portOnly ? previous.withPort(port(values.getFirst())) : parseTarget(previous, values);
         if (agent) {
-            server.askAgentAt(server.agentTarget().at(next));
-        } else if (next.port() == 0 && former.port() != 0 && server.usesClientPort()) {
+            server.changeAgentTarget(server.agentTarget().at(next));
+        } else if (next.port() == 0 && previous.port() != 0 && server.usesClientPort()) {
             return "can't unset 'port' since MAPPORTS is in use";
         } else {
-            server.checkAt(next);
+            server.changeCheckTarget(next);
         }
         return "";
     }
 
     /** Returns the target changed by the arguments {@code ADDRESS [port PORT]}. */
-    private static CheckTarget moved(CheckTarget former, List<String> values)
+    private static CheckTarget parseTarget(CheckTarget previous, List<String> values)
             throws RefusedChangeException {
         IpAddress ip = resolved(values.getFirst());
         if (ip == null) {
             throw new RefusedChangeException("invalid addr '" + values.getFirst() + "'");
         }
-        CheckTarget moved = former.withAddress(ip);
-        return word(values, 1).equals("port") ? moved.withPort(port(word(values, 2))) : moved;
+        CheckTarget moved = previous.withAddress(ip);
+        return token(values, 1).equals("port") ? moved.withPort(port(token(values, 2))) : moved;
     }
 
     /** Parses an address or resolves a host name, blocking during the lookup. Returns null if the name is unknown. */

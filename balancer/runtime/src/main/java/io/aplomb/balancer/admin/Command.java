@@ -288,27 +288,27 @@ enum Command {
 
     private static final int USAGE_WIDTH = 40;
 
-    private final List<String> words;
+    private final List<String> keywords;
     private final String usage;
     private final String description;
 
-    Command(String words, String usage, String description) {
-        this.words = Arrays.asList(words.split(" "));
+    Command(String keywords, String usage, String description) {
+        this.keywords = Arrays.asList(keywords.split(" "));
         this.usage = usage;
         this.description = description;
     }
 
-    List<String> words() {
-        return words;
+    List<String> keywords() {
+        return keywords;
     }
 
-    boolean isIn(List<String> line) {
-        return line.size() >= words.size() && line.subList(0, words.size()).equals(words);
+    boolean matches(List<String> line) {
+        return line.size() >= keywords.size() && line.subList(0, keywords.size()).equals(keywords);
     }
 
     /** Returns whether the command requires {@code expert-mode on}. */
-    boolean isForExperts() {
-        return this == HTTP_CLIENT || words.getFirst().equals("debug");
+    boolean requiresExpertMode() {
+        return this == HTTP_CLIENT || keywords.getFirst().equals("debug");
     }
 
     /** Returns whether {@code help} lists the command regardless of its argument. */
@@ -322,7 +322,7 @@ enum Command {
     }
 
     /** Returns whether the command accepts or prints patterns, table keys or variable values. */
-    boolean isAboutSamples() {
-        return List.of("acl", "map", "table", "var").contains(words().getLast());
+    boolean handlesSamples() {
+        return List.of("acl", "map", "table", "var").contains(keywords().getLast());
     }
 }

@@ -47,7 +47,7 @@ public final class CommandSession {
     }
 
     /** Returns whether the mode that the given command switches is enabled. */
-    boolean isIn(Command mode) {
+    boolean isModeEnabled(Command mode) {
         return modes.contains(mode);
     }
 
@@ -99,7 +99,7 @@ public final class CommandSession {
         following = reader;
     }
 
-    void followNoMore() {
+    void stopFollowing() {
         following = null;
     }
 

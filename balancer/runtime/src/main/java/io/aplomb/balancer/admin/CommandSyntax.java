@@ -13,16 +13,16 @@ final class CommandSyntax {
     }
 
     /** Splits one command into tokens and resolves backslash escapes. */
-    static List<String> words(String command) {
+    static List<String> tokens(String command) {
         return split(command, " \t\r\n").stream()
-                .filter(word -> !word.isEmpty())
-                .map(word -> word.replaceAll("(?s)\\\\(.)", "$1"))
+                .filter(token -> !token.isEmpty())
+                .map(token -> token.replaceAll("(?s)\\\\(.)", "$1"))
                 .toList();
     }
 
     /** Returns the token at the index, or an empty string if there is none. */
-    static String word(List<String> words, int index) {
-        return index < words.size() ? words.get(index) : "";
+    static String token(List<String> tokens, int index) {
+        return index < tokens.size() ? tokens.get(index) : "";
     }
 
     private static List<String> split(String text, String separators) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Implementation of {@code show tasks} and the non-fatal {@code debug dev} commands. The commands may block. */
-record DebugCommands(Diagnosis diagnosis) {
+record DebugCommands(DebugContext context) {
     /** Long enough to test a process supervisor, yet a mistyped delay ends on its own. */
     private static final long MAX_MS = 60_000;
 
@@ -15,7 +15,7 @@ record DebugCommands(Diagnosis diagnosis) {
 
     /** Lists the tasks queued on each event loop. Does not wait for the loops, so it also reveals a stuck one. */
     String tasks() {
-        List<Integer> waiting = diagnosis.loops().get().stream().map(Loop::readyTasks).toList();
+        List<Integer> waiting = context.loops().get().stream().map(Loop::readyTasks).toList();
         int total = waiting.stream().mapToInt(Integer::intValue).sum();
         StringBuilder out =
                 new StringBuilder(
@@ -36,25 +36,25 @@ record DebugCommands(Diagnosis diagnosis) {
         return out.toString();
     }
 
-    String log(List<String> words) {
-        diagnosis.log().accept(String.join(" ", words));
+    String log(List<String> arguments) {
+        context.log().accept(String.join(" ", arguments));
         return "";
     }
 
     /** Sleeps, delaying only the calling connection. */
-    static String delay(List<String> rest) throws RefusedChangeException {
+    static String delay(List<String> arguments) throws RefusedChangeException {
         try {
-            Thread.sleep(amount(rest, MAX_MS));
-        } catch (InterruptedException ending) {
+            Thread.sleep(amount(arguments, MAX_MS));
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         return "";
     }
 
     /** Spins on the last event loop, which stalls that loop's clients. */
-    String loop(List<String> rest) throws RefusedChangeException {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(amount(rest, MAX_MS));
-        diagnosis
+    String loop(List<String> arguments) throws RefusedChangeException {
+        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(amount(arguments, MAX_MS));
+        context
                 .loops()
                 .get()
                 .getLast()
@@ -67,14 +67,14 @@ record DebugCommands(Diagnosis diagnosis) {
         return "";
     }
 
-    static String write(List<String> rest) throws RefusedChangeException {
-        return ".".repeat((int) amount(rest, MAX_BYTES));
+    static String write(List<String> arguments) throws RefusedChangeException {
+        return ".".repeat((int) amount(arguments, MAX_BYTES));
     }
 
-    private static long amount(List<String> rest, long most) throws RefusedChangeException {
-        Long number = Numbers.natural(rest.isEmpty() ? "0" : rest.getFirst());
-        if (number == null || number > most) {
-            throw new RefusedChangeException("Expects a number from 0 to %d.\n".formatted(most));
+    private static long amount(List<String> arguments, long max) throws RefusedChangeException {
+        Long number = NumericArguments.natural(arguments.isEmpty() ? "0" : arguments.getFirst());
+        if (number == null || number > max) {
+            throw new RefusedChangeException("Expects a number from 0 to %d.\n".formatted(max));
         }
         return number;
     }

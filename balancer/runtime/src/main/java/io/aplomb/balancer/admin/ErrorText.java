@@ -27,7 +27,7 @@ final class ErrorText {
             if ((proxyId < 0 || proxyId == event.proxy().id())
                     && !side.equals(event.isRequest() ? "response" : "request")) {
                 out.append(heading(event));
-                dump(event.head().octets(), out);
+                dump(event.head().bytes(), out);
             }
         }
         return out.toString();
@@ -49,7 +49,7 @@ final class ErrorText {
                                 event.number(),
                                 event.source())
                 + "  len %d, error at position %d: %s\n  \n"
-                        .formatted(head.octets().length(), head.position(), head.violation());
+                        .formatted(head.bytes().length(), head.position(), head.violation());
     }
 
     private static String named(String kind, Party party) {
@@ -57,31 +57,31 @@ final class ErrorText {
     }
 
     /** Appends the data with an offset before each line; a plus sign marks the continuation of a long line. */
-    private static void dump(String octets, StringBuilder out) {
+    private static void dump(String bytes, StringBuilder out) {
         int at = 0;
-        while (at < octets.length()) {
-            boolean continued = at > 0 && octets.charAt(at - 1) != '\n';
+        while (at < bytes.length()) {
+            boolean continued = at > 0 && bytes.charAt(at - 1) != '\n';
             out.append("  %05d%c ".formatted(at, continued ? '+' : ' '));
             int end = out.length() + LINE_CHARS;
             char last;
             do {
-                last = octets.charAt(at++);
+                last = bytes.charAt(at++);
                 out.append(printable(last));
-            } while (last != '\n' && at < octets.length() && out.length() < end);
+            } while (last != '\n' && at < bytes.length() && out.length() < end);
             out.append('\n');
         }
     }
 
-    private static String printable(char octet) {
-        return switch (octet) {
+    private static String printable(char c) {
+        return switch (c) {
             case '\t' -> "\\t";
             case '\n' -> "\\n";
             case '\r' -> "\\r";
             case '\\' -> "\\\\";
             default ->
-                    octet >= ' ' && octet <= '~'
-                            ? String.valueOf(octet)
-                            : "\\x%02X".formatted((int) octet);
+                    c >= ' ' && c <= '~'
+                            ? String.valueOf(c)
+                            : "\\x%02X".formatted((int) c);
         };
     }
 }

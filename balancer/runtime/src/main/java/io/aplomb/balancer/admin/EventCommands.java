@@ -16,19 +16,19 @@ final class EventCommands {
     }
 
     /** Runs {@code show events [<sink>] [-w] [-n]}. Its error messages have no line terminator. */
-    String show(List<String> rest, CommandSession session) {
-        if (rest.isEmpty()) {
+    String show(List<String> arguments, CommandSession session) {
+        if (arguments.isEmpty()) {
             return list();
         }
         if (!session.isAtLeast(Level.OPERATOR)) {
             return RuntimeCommands.DENIED;
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         if (name.equals("stdout") || name.equals("stderr")) {
             return "Nothing to report for this sink";
         }
         String options = "";
-        for (String option : rest.subList(1, rest.size())) {
+        for (String option : arguments.subList(1, arguments.size())) {
             if (!option.matches("-[wn]+")) {
                 return "unknown option";
             }
@@ -43,7 +43,7 @@ final class EventCommands {
         }
         try {
             return reader.read(0);
-        } catch (InterruptedException ending) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return "";
         }
@@ -56,7 +56,7 @@ final class EventCommands {
                                 + " Add -w(wait), -n(new). Any key to stop\n");
         out.append(ROW.formatted("stdout", "fd", 0, "standard output (fd#1)"));
         out.append(ROW.formatted("stderr", "fd", 0, "standard output (fd#2)"));
-        for (Rings.Figures ring : rings.figures()) {
+        for (Rings.Metrics ring : rings.metrics()) {
             out.append(ROW.formatted(ring.name(), "buffer", ring.dropped(), ring.description()));
         }
         return out.toString();

@@ -20,63 +20,63 @@ final class FrontendCommands {
                - 'http-compression global' to set the per-process maximum compression speed in kB/s
             """;
 
-    private final RuntimeCommands.Surroundings around;
+    private final RuntimeCommands.Context context;
 
-    FrontendCommands(RuntimeCommands.Surroundings around) {
-        this.around = around;
+    FrontendCommands(RuntimeCommands.Context context) {
+        this.context = context;
     }
 
-    String enable(List<String> rest) {
-        return with(
-                rest,
+    String enable(List<String> arguments) {
+        return withFrontend(
+                arguments,
                 frontend ->
                         switch (frontend.state()) {
                             case STOPPED -> "Frontend was previously shut down, cannot enable.\n";
                             case OPEN -> "All sockets are already enabled.\n";
                             case PAUSED ->
-                                    around.process().resume(frontend)
+                                    context.process().resume(frontend)
                                             ? ""
                                             : "Failed to resume frontend, check logs for precise"
                                                     + " cause (port conflict?).\n";
                         });
     }
 
-    String disable(List<String> rest) {
-        return with(
-                rest,
+    String disable(List<String> arguments) {
+        return withFrontend(
+                arguments,
                 frontend ->
                         switch (frontend.state()) {
                             case STOPPED -> "Frontend was previously shut down, cannot disable.\n";
                             case PAUSED -> "All sockets are already disabled.\n";
                             case OPEN ->
-                                    around.process().pause(frontend)
+                                    context.process().pause(frontend)
                                             ? ""
                                             : "Failed to pause frontend, check logs for precise"
                                                     + " cause.\n";
                         });
     }
 
-    String shutdown(List<String> rest) {
-        return with(
-                rest,
+    String shutdown(List<String> arguments) {
+        return withFrontend(
+                arguments,
                 frontend -> {
                     if (frontend.state() == State.STOPPED) {
                         return "Frontend was already shut down.\n";
                     }
-                    return around.process().stop(frontend)
+                    return context.process().stop(frontend)
                             ? ""
                             : "Failed to stop frontend, check logs for precise cause.\n";
                 });
     }
 
-    String setMaxConn(List<String> rest) {
-        return with(
-                rest,
+    String setMaxConn(List<String> arguments) {
+        return withFrontend(
+                arguments,
                 frontend -> {
-                    if (rest.size() < 2) {
+                    if (arguments.size() < 2) {
                         return "Integer value expected.\n";
                     }
-                    Long limit = Numbers.natural(rest.get(1));
+                    Long limit = NumericArguments.natural(arguments.get(1));
                     if (limit == null || limit > Integer.MAX_VALUE) {
                         return "Value out of range.\n";
                     }
@@ -85,37 +85,37 @@ final class FrontendCommands {
                 });
     }
 
-    String setGlobalMaxConn(List<String> rest) {
-        if (rest.isEmpty()) {
+    String setGlobalMaxConn(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "Expects an integer value.\n";
         }
-        Long limit = Numbers.natural(rest.getFirst());
+        Long limit = NumericArguments.natural(arguments.getFirst());
         if (limit == null || limit > Integer.MAX_VALUE) {
             return "Value out of range.\n";
         }
-        around.process().maxConn(limit.intValue());
+        context.process().maxConn(limit.intValue());
         return "";
     }
 
-    String setRateLimit(List<String> rest) {
-        boolean ofProcess = rest.size() > 1 && rest.get(1).equals("global");
-        ProcessLoad load = around.process().load();
+    String setRateLimit(List<String> arguments) {
+        boolean ofProcess = arguments.size() > 1 && arguments.get(1).equals("global");
+        ProcessLoad load = context.process().load();
         LongConsumer limit =
-                switch (ofProcess ? rest.getFirst() : "") {
+                switch (ofProcess ? arguments.getFirst() : "") {
                     case "connections" -> setter(load.connectionRate());
                     case "sessions" -> setter(load.sessionRate());
                     case "ssl-sessions" -> setter(load.tlsRate());
                     case "http-compression" ->
-                            kib -> around.running().get().compressedBytesPerSecond(kib * 1024);
+                            kib -> context.running().get().compressedBytesPerSecond(kib * 1024);
                     default -> null;
                 };
         if (limit == null) {
             return RATE_LIMITS;
         }
-        if (rest.size() < 3) {
+        if (arguments.size() < 3) {
             return "Expects an integer value.\n";
         }
-        Long perSecond = Numbers.natural(rest.get(2));
+        Long perSecond = NumericArguments.natural(arguments.get(2));
         if (perSecond == null || perSecond > Integer.MAX_VALUE) {
             return "Value out of range.\n";
         }
@@ -127,12 +127,12 @@ final class FrontendCommands {
         return perSecond -> limit.limit(Math.toIntExact(perSecond));
     }
 
-    private String with(List<String> rest, Function<FrontendRuntime, String> command) {
-        if (rest.isEmpty()) {
+    private String withFrontend(List<String> arguments, Function<FrontendRuntime, String> command) {
+        if (arguments.isEmpty()) {
             return "A frontend name is expected.\n";
         }
-        String name = rest.getFirst();
-        return around.running().get().frontends().stream()
+        String name = arguments.getFirst();
+        return context.running().get().frontends().stream()
                 .filter(each -> name.equals(each.name()) || name.equals("#" + each.config().id()))
                 .findFirst()
                 .map(command)

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.admin;
 
-import static io.aplomb.balancer.admin.CommandSyntax.word;
+import static io.aplomb.balancer.admin.CommandSyntax.token;
 
 import io.aplomb.base.Suggestions;
 import java.util.List;
@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 final class Help {
     private Help() {}
 
-    static String about(List<String> words, CommandSession session) {
+    static String about(List<String> tokens, CommandSession session) {
         return "The following commands are valid at this level:\n"
-                + list(nearest(words, offered(session)));
+                + list(nearest(tokens, offered(session)));
     }
 
-    static String unknown(List<String> words, CommandSession session) {
+    static String unknown(List<String> tokens, CommandSession session) {
         List<Command> all = offered(session);
-        List<Command> near = nearest(words, all);
+        List<Command> near = nearest(tokens, all);
         return (near.equals(all)
                         ? "Unknown command. Please enter one of the following commands only:\n"
                         : "Unknown command, but maybe one of the following ones is a better match:\n")
@@ -29,25 +29,25 @@ final class Help {
 
     private static List<Command> offered(CommandSession session) {
         return Stream.of(Command.values())
-                .filter(each -> !each.isForExperts() || session.isIn(Command.EXPERT_MODE))
+                .filter(each -> !each.requiresExpertMode() || session.isModeEnabled(Command.EXPERT_MODE))
                 .toList();
     }
 
     /** Narrows the commands to those that match the line, token by token and tolerating typos. Stops at the first token that matches none. */
     private static List<Command> nearest(List<String> line, List<Command> all) {
-        List<Command> left = all;
+        List<Command> candidates = all;
         for (int i = 0; i < line.size(); i++) {
             int at = i;
-            Map<String, List<Command>> byWord =
-                    left.stream().collect(Collectors.groupingBy(each -> word(each.words(), at)));
-            Optional<List<Command>> meant =
-                    Suggestions.nearest(line.get(i), byWord.keySet()).map(byWord::get);
-            if (meant.isEmpty()) {
+            Map<String, List<Command>> byKeyword =
+                    candidates.stream().collect(Collectors.groupingBy(each -> token(each.keywords(), at)));
+            Optional<List<Command>> closest =
+                    Suggestions.nearest(line.get(i), byKeyword.keySet()).map(byKeyword::get);
+            if (closest.isEmpty()) {
                 break;
             }
-            left = meant.get();
+            candidates = closest.get();
         }
-        return left;
+        return candidates;
     }
 
     private static String list(List<Command> wanted) {

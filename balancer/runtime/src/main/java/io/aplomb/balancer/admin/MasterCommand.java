@@ -21,49 +21,49 @@ enum MasterCommand {
 
     private static final String LINE = "  %-39s : %s\n";
 
-    private final List<String> words;
+    private final List<String> keywords;
     private final String usage;
     private final String description;
 
-    MasterCommand(String words, String description) {
-        this(words, words, description);
+    MasterCommand(String keywords, String description) {
+        this(keywords, keywords, description);
     }
 
-    MasterCommand(String words, String usage, String description) {
+    MasterCommand(String keywords, String usage, String description) {
         this.usage = usage;
-        this.words = Arrays.asList(words.split(" "));
+        this.keywords = Arrays.asList(keywords.split(" "));
         this.description = description;
     }
 
     static @Nullable MasterCommand of(List<String> line) {
         for (MasterCommand command : values()) {
-            int count = command.words.size();
-            if (line.size() >= count && line.subList(0, count).equals(command.words)) {
+            int count = command.keywords.size();
+            if (line.size() >= count && line.subList(0, count).equals(command.keywords)) {
                 return command;
             }
         }
         return null;
     }
 
-    static String help(List<String> about) {
+    static String help(List<String> topic) {
         return "The following commands are valid at this level:\n"
                 + LINE.formatted("@!<pid>", "send a command to the <pid> process")
                 + LINE.formatted("@<relative pid>", "send a command to the <relative pid> process")
                 + LINE.formatted("@master", "send a command to the master process")
-                + list(command -> about.isEmpty() || command.beginsAs(about));
+                + list(command -> topic.isEmpty() || command.hasSameFirstKeyword(topic));
     }
 
     static String unknown(List<String> line) {
-        boolean similar = Arrays.stream(values()).anyMatch(command -> command.beginsAs(line));
+        boolean similar = Arrays.stream(values()).anyMatch(command -> command.hasSameFirstKeyword(line));
         return similar
                 ? "Unknown command, but maybe one of the following ones is a better match:\n"
-                        + list(command -> command.beginsAs(line))
+                        + list(command -> command.hasSameFirstKeyword(line))
                 : "Unknown command. Please enter one of the following commands only:\n"
                         + list(_ -> true);
     }
 
-    private boolean beginsAs(List<String> line) {
-        return words.getFirst().equals(line.getFirst());
+    private boolean hasSameFirstKeyword(List<String> line) {
+        return keywords.getFirst().equals(line.getFirst());
     }
 
     private static String list(Predicate<MasterCommand> wanted) {

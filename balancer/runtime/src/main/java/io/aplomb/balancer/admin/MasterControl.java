@@ -6,18 +6,18 @@ import java.util.List;
 public interface MasterControl {
 
     /** Status of the process. @param reloads total number of requested reloads @param failed number of failed reloads since the last successful one @param uptimeS seconds since startup @param configurationAgeS seconds since the active configuration was applied */
-    record Standing(int reloads, int failed, long uptimeS, long configurationAgeS) {}
+    record Status(int reloads, int failed, long uptimeS, long configurationAgeS) {}
 
-    Standing standing();
+    Status status();
 
-    /** The process of a {@code program} section. @param reloads number of reloads that it has survived @param leaving whether it has been asked to terminate */
-    record Child(long processId, String name, int reloads, long uptimeS, boolean leaving) {}
+    /** The process of a {@code program} section. @param reloads number of reloads that it has survived @param stopping whether it has been asked to terminate */
+    record Child(long processId, String name, int reloads, long uptimeS, boolean stopping) {}
 
     /** Returns the running programs. */
     List<Child> programs();
 
-    /** Result of a reload or of startup. @param said the messages printed, including line terminators */
-    record Outcome(boolean applied, String said) {}
+    /** Result of a reload or of startup. @param output the messages printed, including line terminators */
+    record Outcome(boolean applied, String output) {}
 
     /** Rereads the configuration and blocks until it has been applied or rejected. */
     Outcome reload();

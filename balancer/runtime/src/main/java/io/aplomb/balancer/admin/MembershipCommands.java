@@ -23,46 +23,46 @@ final class MembershipCommands {
         this.proxies = changes.proxies();
     }
 
-    String addServer(List<String> rest) throws RefusedChangeException {
-        List<String> words = split(rest);
-        changes.add(words.getFirst(), words.subList(1, words.size()));
+    String addServer(List<String> arguments) throws RefusedChangeException {
+        List<String> tokens = split(arguments);
+        changes.add(tokens.getFirst(), tokens.subList(1, tokens.size()));
         return "New server registered.\n";
     }
 
-    String deleteServer(List<String> rest) throws RefusedChangeException {
-        List<String> words = split(rest);
-        changes.delete(words.getFirst(), words.get(1));
+    String deleteServer(List<String> arguments) throws RefusedChangeException {
+        List<String> tokens = split(arguments);
+        changes.delete(tokens.getFirst(), tokens.get(1));
         return "Server deleted.";
     }
 
     /** Returns the arguments with {@code backend/server} split in two and ids replaced by names. */
-    private List<String> split(List<String> rest) throws RefusedChangeException {
-        if (rest.isEmpty() || !rest.getFirst().matches("[^/]*/.+")) {
+    private List<String> split(List<String> arguments) throws RefusedChangeException {
+        if (arguments.isEmpty() || !arguments.getFirst().matches("[^/]*/.+")) {
             throw new RefusedChangeException(NO_NAME);
         }
-        List<String> words = new ArrayList<>(List.of(rest.getFirst().split("/", 2)));
-        BackendRuntime backend = NamedServer.backend(proxies, words.getFirst());
+        List<String> tokens = new ArrayList<>(List.of(arguments.getFirst().split("/", 2)));
+        BackendRuntime backend = ServerLookup.backend(proxies, tokens.getFirst());
         if (backend != null) {
-            words.set(0, backend.name());
-            ServerRuntime server = NamedServer.server(backend, words.get(1));
+            tokens.set(0, backend.name());
+            ServerRuntime server = ServerLookup.server(backend, tokens.get(1));
             if (server != null) {
-                words.set(1, server.name());
+                tokens.set(1, server.name());
             }
         }
-        words.addAll(rest.subList(1, rest.size()));
-        return words;
+        tokens.addAll(arguments.subList(1, arguments.size()));
+        return tokens;
     }
 
     /** Runs {@code add backend NAME from DEFAULTS [mode http|tcp]}. */
-    String addBackend(List<String> rest) throws RefusedChangeException {
-        if (!String.join("\n", rest).matches(".+\nfrom\n.+(\nmode\n(http|tcp))?")) {
+    String addBackend(List<String> arguments) throws RefusedChangeException {
+        if (!String.join("\n", arguments).matches(".+\nfrom\n.+(\nmode\n(http|tcp))?")) {
             throw new RefusedChangeException(
                     "Usage: add backend <name> from <defaults> [mode http|tcp].\n");
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         Proxy.Mode mode =
-                rest.size() > 3
-                        ? Proxy.Mode.valueOf(rest.getLast().toUpperCase(Locale.ROOT))
+                arguments.size() > 3
+                        ? Proxy.Mode.valueOf(arguments.getLast().toUpperCase(Locale.ROOT))
                         : null;
         synchronized (proxies) {
             if (proxies.backend(name) != null || proxies.frontend(name) != null) {
@@ -70,19 +70,19 @@ final class MembershipCommands {
                         "Name '%s' is already used by another proxy.\n".formatted(name));
             }
             int id = proxies.sections().stream().mapToInt(Proxy::id).max().orElse(1) + 1;
-            proxies.add(proxies.config().parser().backend(name, rest.get(2), mode, id));
+            proxies.add(proxies.config().parser().backend(name, arguments.get(2), mode, id));
         }
         return "New backend registered.\n";
     }
 
-    String publish(List<String> rest, boolean published) throws RefusedChangeException {
-        backend(proxies, rest).published(published);
+    String publish(List<String> arguments, boolean published) throws RefusedChangeException {
+        backend(proxies, arguments).published(published);
         return published ? "Backend published.\n" : "Backend unpublished.\n";
     }
 
-    String deleteBackend(List<String> rest) throws RefusedChangeException {
+    String deleteBackend(List<String> arguments) throws RefusedChangeException {
         synchronized (proxies) {
-            BackendRuntime backend = backend(proxies, rest);
+            BackendRuntime backend = backend(proxies, arguments);
             String obstacle = obstacle(backend);
             if (obstacle != null) {
                 throw new RefusedChangeException(obstacle);
@@ -109,12 +109,12 @@ final class MembershipCommands {
     }
 
     /** Returns the backend named by the first argument. */
-    static BackendRuntime backend(RunningProxies proxies, List<String> rest)
+    static BackendRuntime backend(RunningProxies proxies, List<String> arguments)
             throws RefusedChangeException {
-        if (rest.isEmpty()) {
+        if (arguments.isEmpty()) {
             throw new RefusedChangeException("A backend name is expected.\n");
         }
-        BackendRuntime backend = NamedServer.backend(proxies, rest.getFirst());
+        BackendRuntime backend = ServerLookup.backend(proxies, arguments.getFirst());
         if (backend == null) {
             throw new RefusedChangeException("No such backend.\n");
         }

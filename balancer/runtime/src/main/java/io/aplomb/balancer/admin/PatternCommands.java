@@ -27,15 +27,15 @@ final class PatternCommands {
     }
 
     /** Parsed command arguments of the form {@code [@VERSION] SET KEY VALUE}. */
-    private record Call(@Nullable Integer version, List<String> words) {
+    private record VersionedArguments(@Nullable Integer version, List<String> operands) {
 
-        static Call of(List<String> rest) {
-            if (rest.isEmpty() || !rest.getFirst().startsWith("@")) {
-                return new Call(null, rest);
+        static VersionedArguments of(List<String> arguments) {
+            if (arguments.isEmpty() || !arguments.getFirst().startsWith("@")) {
+                return new VersionedArguments(null, arguments);
             }
-            Long number = Numbers.natural(rest.getFirst().substring(1));
+            Long number = NumericArguments.natural(arguments.getFirst().substring(1));
             int version = number == null ? 0 : number.intValue();
-            return new Call(version, rest.subList(1, rest.size()));
+            return new VersionedArguments(version, arguments.subList(1, arguments.size()));
         }
 
         int versionOf(PatternSet set) {
@@ -43,17 +43,17 @@ final class PatternCommands {
         }
     }
 
-    String show(List<String> rest) {
-        Call call = Call.of(rest);
-        if (rest.isEmpty()) {
+    String show(List<String> arguments) {
+        VersionedArguments parsed = VersionedArguments.of(arguments);
+        if (arguments.isEmpty()) {
             return list();
         }
-        PatternSet set = set(call.words);
+        PatternSet set = set(parsed.operands);
         if (set == null) {
             return unknown();
         }
         StringBuilder out = new StringBuilder();
-        for (PatternEntry entry : set.entries(call.versionOf(set))) {
+        for (PatternEntry entry : set.entries(parsed.versionOf(set))) {
             String value = entry.text();
             out.append("0x").append(Long.toHexString(entry.number())).append(' ');
             out.append(entry.pattern());
@@ -67,7 +67,7 @@ final class PatternCommands {
         sets.numbered()
                 .forEach(
                         (number, set) -> {
-                            if (isMine(set)) {
+                            if (matchesKind(set)) {
                                 out.append(line(number, set));
                             }
                         });
@@ -86,19 +86,19 @@ final class PatternCommands {
                         set.size());
     }
 
-    String get(List<String> words) {
-        if (words.size() < 2) {
+    String get(List<String> operands) {
+        if (operands.size() < 2) {
             return "Missing %s identifier and/or key.\n".formatted(kind());
         }
-        PatternSet set = set(words);
+        PatternSet set = set(operands);
         if (set == null) {
             return unknown();
         }
         StringBuilder out = new StringBuilder();
         for (PatternView view : set.views()) {
-            out.append("type=").append(view.method().word());
+            out.append("type=").append(view.method().keyword());
             out.append(", case=").append(view.ignoresCase() ? "insensitive" : "sensitive");
-            Value value = Value.of(words.get(1)).castTo(view.method().compares());
+            Value value = Value.of(operands.get(1)).castTo(view.method().comparedType());
             PatternEntry found = value == null ? null : view.find(value);
             out.append(map ? ", found=" : ", match=").append(found == null ? "no" : "yes");
             if (found != null) {
@@ -118,16 +118,16 @@ final class PatternCommands {
     }
 
     /** Runs {@code add acl} or {@code add map}. @param payload lines of key and value, or null if the arguments contain the entry */
-    String add(List<String> rest, @Nullable String payload) {
-        Call call = Call.of(rest);
+    String add(List<String> arguments, @Nullable String payload) {
+        VersionedArguments parsed = VersionedArguments.of(arguments);
         int needed = map && payload == null ? 3 : payload == null ? 2 : 1;
-        if (call.words.size() < needed) {
+        if (parsed.operands.size() < needed) {
             return map
                     ? "'add map' expects three parameters (map identifier, key and value) or one"
                             + " parameter (map identifier) and a payload\n"
                     : "'add acl' expects two parameters: ACL identifier and pattern.\n";
         }
-        PatternSet set = set(call.words);
+        PatternSet set = set(parsed.operands);
         if (set == null) {
             return unknown();
         }
@@ -135,7 +135,7 @@ final class PatternCommands {
             return "This ACL is shared with a map containing samples. You must use the command"
                     + " 'add map' to add values.\n";
         }
-        int version = call.versionOf(set);
+        int version = parsed.versionOf(set);
         if (version > set.newestVersion()) {
             return "Version number in the future, please use 'prepare %s' before.\n"
                     .formatted(map ? "map" : "acl");
@@ -144,10 +144,10 @@ final class PatternCommands {
             if (payload != null) {
                 return addAll(set, version, payload);
             }
-            set.add(version, call.words.get(1), map ? call.words.get(2) : null);
+            set.add(version, parsed.operands.get(1), map ? parsed.operands.get(2) : null);
             return "";
-        } catch (BadPatternException wrong) {
-            return wrong.reason() + ".\n";
+        } catch (BadPatternException invalid) {
+            return invalid.reason() + ".\n";
         }
     }
 
@@ -163,84 +163,84 @@ final class PatternCommands {
     }
 
     /** Runs {@code set map}, which has no ACL equivalent. */
-    String change(List<String> words) throws RefusedChangeException {
-        if (words.size() < 3) {
+    String change(List<String> operands) throws RefusedChangeException {
+        if (operands.size() < 3) {
             return "'set map' expects three parameters: map identifier, key and value.\n";
         }
-        PatternSet set = set(words);
+        PatternSet set = set(operands);
         if (set == null) {
             return unknown();
         }
-        String key = words.get(1);
+        String key = operands.get(1);
         try {
             boolean done =
                     key.startsWith(REFERENCE)
-                            ? set.set(entry(key), words.get(2))
-                            : set.set(key, words.get(2));
+                            ? set.set(entry(key), operands.get(2))
+                            : set.set(key, operands.get(2));
             String missing = key.startsWith(REFERENCE) ? "key or pattern" : "entry";
             return done ? "" : missing + " not found.\n";
-        } catch (BadPatternException wrong) {
-            return wrong.reason() + ".\n";
+        } catch (BadPatternException invalid) {
+            return invalid.reason() + ".\n";
         }
     }
 
-    String delete(List<String> words) throws RefusedChangeException {
-        if (words.size() < 2) {
+    String delete(List<String> operands) throws RefusedChangeException {
+        if (operands.size() < 2) {
             return "This command expects two parameters: %s identifier and key.\n"
                     .formatted(kind());
         }
-        PatternSet set = set(words);
+        PatternSet set = set(operands);
         if (set == null) {
             return unknown();
         }
-        String key = words.get(1);
+        String key = operands.get(1);
         boolean done = key.startsWith(REFERENCE) ? set.remove(entry(key)) : set.remove(key);
         return done ? "" : NOT_FOUND;
     }
 
-    String clear(List<String> rest) {
-        Call call = Call.of(rest);
-        if (call.words.isEmpty()) {
+    String clear(List<String> arguments) {
+        VersionedArguments parsed = VersionedArguments.of(arguments);
+        if (parsed.operands.isEmpty()) {
             return missing();
         }
-        PatternSet set = set(call.words);
+        PatternSet set = set(parsed.operands);
         if (set == null) {
             return unknown();
         }
-        set.clear(call.versionOf(set));
+        set.clear(parsed.versionOf(set));
         return "";
     }
 
-    String prepare(List<String> words) {
-        PatternSet set = set(words);
+    String prepare(List<String> operands) {
+        PatternSet set = set(operands);
         return set == null ? unknown() : "New version created: " + set.prepare() + "\n";
     }
 
-    String commit(List<String> rest) {
-        Call call = Call.of(rest);
-        if (call.version == null) {
+    String commit(List<String> arguments) {
+        VersionedArguments parsed = VersionedArguments.of(arguments);
+        if (parsed.version == null) {
             return "Missing version number.\n";
         }
-        if (call.words.isEmpty()) {
+        if (parsed.operands.isEmpty()) {
             return missing();
         }
-        PatternSet set = set(call.words);
+        PatternSet set = set(parsed.operands);
         if (set == null) {
             return unknown();
         }
-        return set.commit(call.version) ? "" : "Version number out of range.\n";
+        return set.commit(parsed.version) ? "" : "Version number out of range.\n";
     }
 
     /** Returns the set that the first argument names as {@code #NUMBER} or by file, or null. */
-    private @Nullable PatternSet set(List<String> words) {
-        String name = words.isEmpty() ? "" : words.getFirst();
-        Long number = name.startsWith("#") ? Numbers.natural(name.substring(1)) : null;
+    private @Nullable PatternSet set(List<String> operands) {
+        String name = operands.isEmpty() ? "" : operands.getFirst();
+        Long number = name.startsWith("#") ? NumericArguments.natural(name.substring(1)) : null;
         for (Map.Entry<Integer, PatternSet> one : sets.numbered().entrySet()) {
             boolean named =
                     number == null
                             ? name.equals(one.getValue().file())
                             : one.getKey().longValue() == number;
-            if (named && isMine(one.getValue())) {
+            if (named && matchesKind(one.getValue())) {
                 return one.getValue();
             }
         }
@@ -251,13 +251,13 @@ final class PatternCommands {
     private static long entry(String reference) throws RefusedChangeException {
         try {
             return Long.decode(reference.substring(1));
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException malformed) {
             throw new RefusedChangeException(
-                    "Malformed identifier. Please use #<id> or <file>.\n", none);
+                    "Malformed identifier. Please use #<id> or <file>.\n", malformed);
         }
     }
 
-    private boolean isMine(PatternSet set) {
+    private boolean matchesKind(PatternSet set) {
         return map ? set.isMap() : set.isAcl();
     }
 

@@ -18,30 +18,30 @@ final class ProfilingCommands {
 
     private ProfilingCommands() {}
 
-    static String set(ProcessControl process, List<String> rest) {
-        String what = rest.isEmpty() ? "" : rest.getFirst();
-        if (what.equals("memory")) {
+    static String set(ProcessControl process, List<String> arguments) {
+        String target = arguments.isEmpty() ? "" : arguments.getFirst();
+        if (target.equals("memory")) {
             return "Memory profiling not compiled in. Use 'jcmd PID JFR.start'.\n";
         }
-        if (!what.equals("tasks")) {
+        if (!target.equals("tasks")) {
             return "Expects either 'tasks' or 'memory'.\n";
         }
-        if (rest.size() < 2 || !rest.get(1).matches("on|auto|off")) {
+        if (arguments.size() < 2 || !arguments.get(1).matches("on|auto|off")) {
             return "Expects 'on', 'auto', or 'off'.\n";
         }
-        process.profile(Profiling.valueOf(rest.get(1).toUpperCase(Locale.ROOT)));
+        process.profile(Profiling.valueOf(arguments.get(1).toUpperCase(Locale.ROOT)));
         return "";
     }
 
-    static String show(List<Profile> loops, List<String> rest) {
+    static String show(List<Profile> loops, List<String> arguments) {
         String part = "all";
         int maxRows = Integer.MAX_VALUE;
-        for (String word : rest) {
-            if (word.matches("all|status|tasks|memory")) {
-                part = word;
-            } else if (word.matches("[0-9]{1,9}")) {
-                maxRows = Integer.parseInt(word);
-            } else if (!word.equals("byaddr")) {
+        for (String argument : arguments) {
+            if (argument.matches("all|status|tasks|memory")) {
+                part = argument;
+            } else if (argument.matches("[0-9]{1,9}")) {
+                maxRows = Integer.parseInt(argument);
+            } else if (!argument.equals("byaddr")) {
                 return "Expects either 'all', 'status', 'tasks', 'memory', 'byaddr' or a max number of output lines.\n";
             }
         }

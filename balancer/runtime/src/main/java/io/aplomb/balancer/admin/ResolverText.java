@@ -1,7 +1,7 @@
 package io.aplomb.balancer.admin;
 
-import io.aplomb.balancer.upstream.dns.NameServerFigures;
-import io.aplomb.balancer.upstream.dns.Tally;
+import io.aplomb.balancer.upstream.dns.NameServerMetrics;
+import io.aplomb.balancer.upstream.dns.NameServerCounter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +13,8 @@ final class ResolverText {
     private ResolverText() {}
 
     /** Formats the named section, or all sections if none is named. */
-    static String of(Map<String, List<NameServerFigures>> sections, List<String> rest) {
-        String wanted = rest.isEmpty() ? null : rest.getFirst();
+    static String of(Map<String, List<NameServerMetrics>> sections, List<String> arguments) {
+        String wanted = arguments.isEmpty() ? null : arguments.getFirst();
         if (wanted != null && !sections.containsKey(wanted)) {
             return "Can't find that resolvers section\n";
         }
@@ -30,11 +30,11 @@ final class ResolverText {
     }
 
     /** Formats {@code show stat domain resolvers} as CSV or in the typed format. */
-    static String statistics(Map<String, List<NameServerFigures>> sections, boolean typed) {
+    static String statistics(Map<String, List<NameServerMetrics>> sections, boolean typed) {
         StringBuilder out = new StringBuilder();
         if (!typed) {
             out.append(
-                    Arrays.stream(Tally.values())
+                    Arrays.stream(NameServerCounter.values())
                             .map(ResolverText::column)
                             .collect(Collectors.joining(",", "# id,pid,", ",\n")));
         }
@@ -47,35 +47,35 @@ final class ResolverText {
         return out.toString();
     }
 
-    private static String csv(String section, NameServerFigures figures) {
-        return Arrays.stream(Tally.values())
-                .map(what -> Long.toString(figures.of(what)))
+    private static String csv(String section, NameServerMetrics metrics) {
+        return Arrays.stream(NameServerCounter.values())
+                .map(counter -> Long.toString(metrics.of(counter)))
                 .collect(
                         Collectors.joining(
-                                ",", figures.server().name() + "," + section + ",", ",\n"));
+                                ",", metrics.server().name() + "," + section + ",", ",\n"));
     }
 
-    private static String typed(String section, NameServerFigures figures) {
-        return "N.0.id:CGP:str:%s\nN.1.pid:CGP:str:%s\n".formatted(figures.server().name(), section)
-                + Arrays.stream(Tally.values())
+    private static String typed(String section, NameServerMetrics metrics) {
+        return "N.0.id:CGP:str:%s\nN.1.pid:CGP:str:%s\n".formatted(metrics.server().name(), section)
+                + Arrays.stream(NameServerCounter.values())
                         .map(
-                                what ->
+                                counter ->
                                         "N.%d.%s:MGP:u64:%d\n"
                                                 .formatted(
-                                                        what.ordinal() + 2,
-                                                        column(what),
-                                                        figures.of(what)))
+                                                        counter.ordinal() + 2,
+                                                        column(counter),
+                                                        metrics.of(counter)))
                         .collect(Collectors.joining());
     }
 
-    private static String column(Tally what) {
-        return what == Tally.SND_ERROR ? "send_error" : what.label();
+    private static String column(NameServerCounter counter) {
+        return counter == NameServerCounter.SND_ERROR ? "send_error" : counter.label();
     }
 
-    private static void append(StringBuilder out, NameServerFigures figures) {
-        out.append(" nameserver ").append(figures.server().name()).append(":\n");
-        for (Tally what : Tally.values()) {
-            out.append("  %-13s%d\n".formatted(what.label() + ":", figures.of(what)));
+    private static void append(StringBuilder out, NameServerMetrics metrics) {
+        out.append(" nameserver ").append(metrics.server().name()).append(":\n");
+        for (NameServerCounter counter : NameServerCounter.values()) {
+            out.append("  %-13s%d\n".formatted(counter.label() + ":", metrics.of(counter)));
         }
     }
 }

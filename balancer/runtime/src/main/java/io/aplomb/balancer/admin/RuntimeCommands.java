@@ -2,7 +2,7 @@ package io.aplomb.balancer.admin;
 
 import io.aplomb.balancer.admin.dynamic.ServerChanges;
 import io.aplomb.balancer.admin.httpclient.SingleRequest;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.model.StatsSocket.Level;
 import io.aplomb.balancer.observability.log.Rings;
@@ -18,7 +18,7 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.TlsCommands;
 import io.aplomb.balancer.tls.TlsSessionFacts;
 import io.aplomb.balancer.tls.acme.CertificateRenewals;
-import io.aplomb.balancer.upstream.dns.NameServerFigures;
+import io.aplomb.balancer.upstream.dns.NameServerMetrics;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,57 +34,57 @@ public final class RuntimeCommands {
     /** Marker at the end of a line that announces a payload, which ends at an empty line. */
     static final String PAYLOAD = "<<";
 
-    private final Surroundings around;
+    private final Context context;
     private final ShowCommands show;
     private final CheckCommands checks;
     private final ServerCommands servers;
     private final FrontendCommands frontends;
     private final SessionCommands sessions;
     private final EventCommands events;
-    private final Callers callers = new Callers();
+    private final RuntimeClients clients = new RuntimeClients();
     private final SettingCommands settings;
     private volatile String startupLogs = "";
 
     /** The components that the commands inspect and change. @param running the active configuration @param tables its stick tables @param nameServers name server metrics by {@code resolvers} section @param tls the certificate commands @param renewals the ACME certificate renewals @param peers runs {@code show peers} with the given arguments @param rings the ring buffers of log lines @param changes adds and deletes servers of the active configuration */
-    public record Surroundings(
+    public record Context(
             Supplier<RunningProxies> running,
             Supplier<Collection<StickTable>> tables,
             SnapshotReader statistics,
             ServerControl control,
             ProcessControl process,
             SessionDirectory sessions,
-            Supplier<Map<String, List<NameServerFigures>>> nameServers,
+            Supplier<Map<String, List<NameServerMetrics>>> nameServers,
             TlsCommands tls,
             CertificateRenewals renewals,
             Function<List<String>, String> peers,
             Rings rings,
-            Diagnosis diagnosis,
+            DebugContext debug,
             Supplier<ServerChanges> changes,
             String version) {}
 
-    public RuntimeCommands(Surroundings around) {
-        this.around = around;
-        this.settings = new SettingCommands(around);
-        this.show = new ShowCommands(around);
-        this.checks = new CheckCommands(around);
-        this.servers = new ServerCommands(around, checks);
-        this.frontends = new FrontendCommands(around);
-        this.events = new EventCommands(around.rings());
-        this.sessions = new SessionCommands(around, callers);
+    public RuntimeCommands(Context context) {
+        this.context = context;
+        this.settings = new SettingCommands(context);
+        this.show = new ShowCommands(context);
+        this.checks = new CheckCommands(context);
+        this.servers = new ServerCommands(context, checks);
+        this.frontends = new FrontendCommands(context);
+        this.events = new EventCommands(context.rings());
+        this.sessions = new SessionCommands(context, clients);
     }
 
     /** Returns the registry of clients connected to the runtime sockets. */
-    Callers callers() {
-        return callers;
+    RuntimeClients clients() {
+        return clients;
     }
 
     /** Returns {@code tune.bufsize}. A longer line, including its payload, closes the connection. */
     int maxLineBytes() {
-        return around.running().get().config().global().tuning().bufferSizeBytes();
+        return context.running().get().config().global().tuning().bufferSizeBytes();
     }
 
     ProcessControl process() {
-        return around.process();
+        return context.process();
     }
 
     /** Sets the output of {@code show startup-logs}. */
@@ -94,12 +94,12 @@ public final class RuntimeCommands {
 
     /** Allocates the session number for a new runtime socket client. */
     long nextSessionNumber() {
-        return around.process().nextSessionNumber();
+        return context.process().nextSessionNumber();
     }
 
-    /** Returns the current time on the clock used by {@link Callers}, in milliseconds. */
+    /** Returns the current time on the clock used by {@link RuntimeClients}, in milliseconds. */
     long nowMs() {
-        return around.control().nowMs();
+        return context.control().nowMs();
     }
 
     /** Runs a line of semicolon-separated commands. If the line ends with {@code <<}, the payload of the last command follows it. @return the responses, each terminated by an empty line */
@@ -110,10 +110,10 @@ public final class RuntimeCommands {
         List<String> commands = CommandSyntax.commands(end < 0 ? line : line.substring(0, end));
         for (int i = 0; i < commands.size() && !session.ended(); i++) {
             boolean last = i == commands.size() - 1;
-            String answer =
-                    runOne(CommandSyntax.words(commands.get(i)), last ? payload : null, session);
+            String response =
+                    runOne(CommandSyntax.tokens(commands.get(i)), last ? payload : null, session);
             if (!session.ended()) {
-                out.append(answer).append('\n');
+                out.append(response).append('\n');
             }
         }
         return out.toString();
@@ -121,34 +121,34 @@ public final class RuntimeCommands {
 
     private String runOne(List<String> line, @Nullable String payload, CommandSession session) {
         for (Command command : Command.values()) {
-            if (command.isIn(line)) {
-                List<String> rest = line.subList(command.words().size(), line.size());
-                String answer =
-                        command.isAboutSamples()
-                                ? attemptOnOctets(command, rest, payload, session)
-                                : attempt(command, rest, payload, session);
-                return Severities.mark(command, answer, session.severityOutput());
+            if (command.matches(line)) {
+                List<String> arguments = line.subList(command.keywords().size(), line.size());
+                String response =
+                        command.handlesSamples()
+                                ? attemptOnBytes(command, arguments, payload, session)
+                                : attempt(command, arguments, payload, session);
+                return Severities.mark(command, response, session.severityOutput());
             }
         }
         return Severities.mark(Command.HELP, Help.unknown(line, session), session.severityOutput());
     }
 
     /** Runs a command whose arguments are compared with traffic. Clients send UTF-8, whereas samples hold one byte per character. */
-    private String attemptOnOctets(
-            Command command, List<String> rest, @Nullable String payload, CommandSession session) {
-        List<String> words = rest.stream().map(Octets::encodeUtf8).toList();
-        String lines = payload == null ? null : Octets.encodeUtf8(payload);
-        return Octets.decodeUtf8(attempt(command, words, lines, session));
+    private String attemptOnBytes(
+            Command command, List<String> arguments, @Nullable String payload, CommandSession session) {
+        List<String> encodedArguments = arguments.stream().map(ByteStrings::encodeUtf8).toList();
+        String lines = payload == null ? null : ByteStrings.encodeUtf8(payload);
+        return ByteStrings.decodeUtf8(attempt(command, encodedArguments, lines, session));
     }
 
     private String attempt(
-            Command command, List<String> rest, @Nullable String payload, CommandSession session) {
-        if (command.isForExperts() && !session.isIn(Command.EXPERT_MODE)) {
+            Command command, List<String> arguments, @Nullable String payload, CommandSession session) {
+        if (command.requiresExpertMode() && !session.isModeEnabled(Command.EXPERT_MODE)) {
             return "This command is restricted to expert mode only.\n";
         }
         try {
-            return session.isAtLeast(needed(command))
-                    ? run(command, rest, payload, session)
+            return session.isAtLeast(requiredLevel(command))
+                    ? run(command, arguments, payload, session)
                     : DENIED;
         } catch (RefusedChangeException refused) {
             return refused.reason();
@@ -156,7 +156,7 @@ public final class RuntimeCommands {
     }
 
     /** Returns the level that a command requires (management guide 9.3, "level"). As in HAProxy, the default is admin. */
-    private static Level needed(Command command) {
+    private static Level requiredLevel(Command command) {
         return switch (command) {
             case SHOW_BACKEND,
                     SHOW_CLI_LEVEL,
@@ -204,184 +204,184 @@ public final class RuntimeCommands {
     }
 
     private String run(
-            Command command, List<String> rest, @Nullable String payload, CommandSession session)
+            Command command, List<String> arguments, @Nullable String payload, CommandSession session)
             throws RefusedChangeException {
         return switch (command) {
-            case ADD_ACL -> acls().add(rest, payload);
-            case ADD_MAP -> maps().add(rest, payload);
-            case CLEAR_ACL -> acls().clear(rest);
-            case CLEAR_MAP -> maps().clear(rest);
-            case COMMIT_ACL -> acls().commit(rest);
-            case COMMIT_MAP -> maps().commit(rest);
-            case DEL_ACL -> acls().delete(rest);
-            case DEL_MAP -> maps().delete(rest);
-            case GET_ACL -> acls().get(rest);
-            case GET_MAP -> maps().get(rest);
-            case PREPARE_ACL -> acls().prepare(rest);
-            case PREPARE_MAP -> maps().prepare(rest);
-            case SET_MAP -> maps().change(rest);
-            case SHOW_ACL -> acls().show(rest);
-            case SHOW_MAP -> maps().show(rest);
-            case CLEAR_COUNTERS -> clearCounters(rest, session);
-            case CLEAR_TABLE -> tables().clear(rest);
-            case SET_TABLE -> tables().set(rest);
-            case SHOW_TABLE -> showTable(rest, session);
-            case DISABLE_FRONTEND -> frontends.disable(rest);
-            case ENABLE_FRONTEND -> frontends.enable(rest);
-            case SHUTDOWN_FRONTEND -> frontends.shutdown(rest);
-            case SET_MAXCONN_FRONTEND -> frontends.setMaxConn(rest);
-            case SET_RATE_LIMIT -> frontends.setRateLimit(rest);
-            case SET_MAXCONN_GLOBAL -> frontends.setGlobalMaxConn(rest);
-            case DISABLE_AGENT -> checks.disableAgent(rest);
-            case ENABLE_AGENT -> checks.enableAgent(rest);
-            case DISABLE_HEALTH -> checks.disableHealth(rest);
-            case ENABLE_HEALTH -> checks.enableHealth(rest);
-            case DISABLE_SERVER -> servers.disable(rest);
-            case ENABLE_SERVER -> servers.enable(rest);
-            case GET_WEIGHT -> servers.getWeight(rest);
-            case SET_WEIGHT -> servers.setWeight(rest);
-            case SET_SERVER -> servers.set(rest);
-            case SET_MAXCONN_SERVER -> servers.setMaxConn(rest);
-            case SHUTDOWN_SESSION -> sessions.shutDown(rest);
-            case SHUTDOWN_SESSIONS -> servers.shutdownSessions(rest);
+            case ADD_ACL -> acls().add(arguments, payload);
+            case ADD_MAP -> maps().add(arguments, payload);
+            case CLEAR_ACL -> acls().clear(arguments);
+            case CLEAR_MAP -> maps().clear(arguments);
+            case COMMIT_ACL -> acls().commit(arguments);
+            case COMMIT_MAP -> maps().commit(arguments);
+            case DEL_ACL -> acls().delete(arguments);
+            case DEL_MAP -> maps().delete(arguments);
+            case GET_ACL -> acls().get(arguments);
+            case GET_MAP -> maps().get(arguments);
+            case PREPARE_ACL -> acls().prepare(arguments);
+            case PREPARE_MAP -> maps().prepare(arguments);
+            case SET_MAP -> maps().change(arguments);
+            case SHOW_ACL -> acls().show(arguments);
+            case SHOW_MAP -> maps().show(arguments);
+            case CLEAR_COUNTERS -> clearCounters(arguments, session);
+            case CLEAR_TABLE -> tables().clear(arguments);
+            case SET_TABLE -> tables().set(arguments);
+            case SHOW_TABLE -> showTable(arguments, session);
+            case DISABLE_FRONTEND -> frontends.disable(arguments);
+            case ENABLE_FRONTEND -> frontends.enable(arguments);
+            case SHUTDOWN_FRONTEND -> frontends.shutdown(arguments);
+            case SET_MAXCONN_FRONTEND -> frontends.setMaxConn(arguments);
+            case SET_RATE_LIMIT -> frontends.setRateLimit(arguments);
+            case SET_MAXCONN_GLOBAL -> frontends.setGlobalMaxConn(arguments);
+            case DISABLE_AGENT -> checks.disableAgent(arguments);
+            case ENABLE_AGENT -> checks.enableAgent(arguments);
+            case DISABLE_HEALTH -> checks.disableHealth(arguments);
+            case ENABLE_HEALTH -> checks.enableHealth(arguments);
+            case DISABLE_SERVER -> servers.disable(arguments);
+            case ENABLE_SERVER -> servers.enable(arguments);
+            case GET_WEIGHT -> servers.getWeight(arguments);
+            case SET_WEIGHT -> servers.setWeight(arguments);
+            case SET_SERVER -> servers.set(arguments);
+            case SET_MAXCONN_SERVER -> servers.setMaxConn(arguments);
+            case SHUTDOWN_SESSION -> sessions.shutDown(arguments);
+            case SHUTDOWN_SESSIONS -> servers.shutdownSessions(arguments);
             case SHOW_BACKEND -> show.backends();
             case SHOW_CACHE -> show.caches();
-            case SHOW_ENV -> show.environment(rest);
-            case SHOW_ERRORS -> show.errors(rest);
-            case SHOW_EVENTS -> events.show(rest, session);
-            case SHOW_HEALTH -> around.process().liveness().text();
-            case SHOW_INFO -> show.info(rest);
-            case SHOW_PEERS -> around.peers().apply(rest);
-            case SHOW_RESOLVERS -> ResolverText.of(around.nameServers().get(), rest);
+            case SHOW_ENV -> show.environment(arguments);
+            case SHOW_ERRORS -> show.errors(arguments);
+            case SHOW_EVENTS -> events.show(arguments, session);
+            case SHOW_HEALTH -> context.process().liveness().text();
+            case SHOW_INFO -> show.info(arguments);
+            case SHOW_PEERS -> context.peers().apply(arguments);
+            case SHOW_RESOLVERS -> ResolverText.of(context.nameServers().get(), arguments);
             case SHOW_SCHEMA -> show.schema();
-            case SHOW_SERVERS_CONN -> show.serverConnections(rest);
-            case SHOW_SERVERS_STATE -> show.serverStates(rest);
-            case SHOW_SESS -> sessions.show(rest);
-            case SHOW_STAT -> show.statistics(rest);
-            case SHOW_VERSION -> around.version() + "\n";
+            case SHOW_SERVERS_CONN -> show.serverConnections(arguments);
+            case SHOW_SERVERS_STATE -> show.serverStates(arguments);
+            case SHOW_SESS -> sessions.show(arguments);
+            case SHOW_STAT -> show.statistics(arguments);
+            case SHOW_VERSION -> context.version() + "\n";
             case SHOW_CLI_LEVEL, SET_TIMEOUT, OPERATOR, USER, HELP, PROMPT, QUIT ->
-                    ofSession(command, rest, session);
-            default -> ofProcess(command, rest, payload, session);
+                    runSessionCommand(command, arguments, session);
+            default -> runProcessCommand(command, arguments, payload, session);
         };
     }
 
-    private String ofProcess(
-            Command command, List<String> rest, @Nullable String payload, CommandSession session)
+    private String runProcessCommand(
+            Command command, List<String> arguments, @Nullable String payload, CommandSession session)
             throws RefusedChangeException {
         return switch (command) {
-            case GET_VAR -> settings.getVariable(rest);
-            case SET_VAR -> settings.setVariable(rest, session);
-            case EXPERIMENTAL_MODE, EXPERT_MODE -> SettingCommands.mode(command, rest, session);
-            case SET_SEVERITY_OUTPUT -> SettingCommands.severityOutput(rest, session);
-            case SHOW_ACTIVITY -> MachineText.activity();
+            case GET_VAR -> settings.getVariable(arguments);
+            case SET_VAR -> settings.setVariable(arguments, session);
+            case EXPERIMENTAL_MODE, EXPERT_MODE -> SettingCommands.mode(command, arguments, session);
+            case SET_SEVERITY_OUTPUT -> SettingCommands.severityOutput(arguments, session);
+            case SHOW_ACTIVITY -> JvmText.activity();
             case SHOW_CLI_SOCKETS -> show.sockets();
-            case SHOW_FD -> MachineText.descriptors(rest);
-            case SHOW_LIBS -> MachineText.libraries();
-            case SHOW_POOLS -> MachineText.pools();
-            case SET_PROFILING -> ProfilingCommands.set(around.process(), rest);
-            case SHOW_PROFILING -> ProfilingCommands.show(around.process().profiles(), rest);
+            case SHOW_FD -> JvmText.descriptors(arguments);
+            case SHOW_LIBS -> JvmText.libraries();
+            case SHOW_POOLS -> JvmText.pools();
+            case SET_PROFILING -> ProfilingCommands.set(context.process(), arguments);
+            case SHOW_PROFILING -> ProfilingCommands.show(context.process().profiles(), arguments);
             case SHOW_STARTUP_LOGS -> startupLogs;
-            case SHOW_THREADS -> MachineText.threads();
-            default -> ofDiagnosis(command, rest, payload);
+            case SHOW_THREADS -> JvmText.threads();
+            default -> runDebugCommand(command, arguments, payload);
         };
     }
 
     /** Runs {@code show table}. Keys may be addresses, cookies or tokens, so level {@code user} sees only their number. */
-    private String showTable(List<String> rest, CommandSession session) {
-        if (rest.isEmpty() || session.isAtLeast(Level.OPERATOR)) {
-            return tables().show(rest);
+    private String showTable(List<String> arguments, CommandSession session) {
+        if (arguments.isEmpty() || session.isAtLeast(Level.OPERATOR)) {
+            return tables().show(arguments);
         }
-        return rest.size() > 1 && rest.get(1).equals("key")
+        return arguments.size() > 1 && arguments.get(1).equals("key")
                 ? DENIED
-                : tables().showHeader(rest.getFirst());
+                : tables().showHeader(arguments.getFirst());
     }
 
-    private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
+    private String runDebugCommand(Command command, List<String> arguments, @Nullable String payload)
             throws RefusedChangeException {
-        TraceCommands traces = new TraceCommands(around.diagnosis().traces(), around.rings());
-        DebugCommands debug = new DebugCommands(around.diagnosis());
-        if (command.words().getFirst().equals("debug")) {
-            around.diagnosis().debugCommands().increment();
+        TraceCommands traces = new TraceCommands(context.debug().traces(), context.rings());
+        DebugCommands debug = new DebugCommands(context.debug());
+        if (command.keywords().getFirst().equals("debug")) {
+            context.debug().debugCommands().increment();
         }
         return switch (command) {
-            case TRACE -> traces.trace(rest);
-            case SHOW_TRACE -> traces.show(rest);
+            case TRACE -> traces.trace(arguments);
+            case SHOW_TRACE -> traces.show(arguments);
             case SHOW_TASKS -> debug.tasks();
-            case DEBUG_DELAY -> DebugCommands.delay(rest);
-            case DEBUG_LOG -> debug.log(rest);
-            case DEBUG_LOOP -> debug.loop(rest);
-            case DEBUG_WRITE -> DebugCommands.write(rest);
+            case DEBUG_DELAY -> DebugCommands.delay(arguments);
+            case DEBUG_LOG -> debug.log(arguments);
+            case DEBUG_LOOP -> debug.loop(arguments);
+            case DEBUG_WRITE -> DebugCommands.write(arguments);
             case HTTP_CLIENT ->
-                    SingleRequest.run(around.running().get().config().httpClient(), rest, payload);
-            default -> ofChange(command, rest, payload);
+                    SingleRequest.run(context.running().get().config().httpClient(), arguments, payload);
+            default -> runDynamicCommand(command, arguments, payload);
         };
     }
 
-    private String ofChange(Command command, List<String> rest, @Nullable String payload)
+    private String runDynamicCommand(Command command, List<String> arguments, @Nullable String payload)
             throws RefusedChangeException {
         return switch (command) {
-            case DISABLE_DYNAMIC_COOKIE -> settings.enableCookies(rest, false);
-            case ENABLE_DYNAMIC_COOKIE -> settings.enableCookies(rest, true);
-            case SET_DYNAMIC_COOKIE_KEY -> settings.setCookieKey(rest);
-            case ADD_SERVER -> members().addServer(rest);
-            case DEL_SERVER -> members().deleteServer(rest);
-            case ADD_BACKEND -> members().addBackend(rest);
-            case DEL_BACKEND -> members().deleteBackend(rest);
-            case PUBLISH_BACKEND -> members().publish(rest, true);
-            case UNPUBLISH_BACKEND -> members().publish(rest, false);
-            default -> ofTls(command, rest, payload);
+            case DISABLE_DYNAMIC_COOKIE -> settings.enableCookies(arguments, false);
+            case ENABLE_DYNAMIC_COOKIE -> settings.enableCookies(arguments, true);
+            case SET_DYNAMIC_COOKIE_KEY -> settings.setCookieKey(arguments);
+            case ADD_SERVER -> members().addServer(arguments);
+            case DEL_SERVER -> members().deleteServer(arguments);
+            case ADD_BACKEND -> members().addBackend(arguments);
+            case DEL_BACKEND -> members().deleteBackend(arguments);
+            case PUBLISH_BACKEND -> members().publish(arguments, true);
+            case UNPUBLISH_BACKEND -> members().publish(arguments, false);
+            default -> runTlsCommand(command, arguments, payload);
         };
     }
 
     private MembershipCommands members() {
-        return new MembershipCommands(around.changes().get());
+        return new MembershipCommands(context.changes().get());
     }
 
-    private String ofTls(Command command, List<String> rest, @Nullable String payload) {
+    private String runTlsCommand(Command command, List<String> arguments, @Nullable String payload) {
         return switch (command) {
-            case ACME_RENEW -> around.renewals().renew(rest);
-            case ACME_STATUS -> around.renewals().status();
-            case ABORT_SSL_CA -> around.tls().authorities().abort(rest);
-            case ABORT_SSL_CERT -> around.tls().certificates().abort(rest);
-            case ABORT_SSL_CRL -> around.tls().revocations().abort(rest);
-            case ADD_SSL_CRT_LIST -> around.tls().lists().add(rest, payload);
-            case COMMIT_SSL_CA -> around.tls().authorities().commit(rest);
-            case COMMIT_SSL_CERT -> around.tls().certificates().commit(rest);
-            case COMMIT_SSL_CRL -> around.tls().revocations().commit(rest);
-            case DEL_SSL_CERT -> around.tls().certificates().delete(rest);
-            case DEL_SSL_CRT_LIST -> around.tls().lists().delete(rest);
-            case NEW_SSL_CERT -> around.tls().certificates().create(rest);
-            case SET_SSL_CA -> around.tls().authorities().set(rest, payload);
-            case SET_SSL_CERT -> around.tls().certificates().set(rest, payload);
-            case SET_SSL_CRL -> around.tls().revocations().set(rest, payload);
-            case SHOW_SSL_CA -> around.tls().authorities().show(rest);
-            case SHOW_SSL_CERT -> around.tls().certificates().show(rest);
-            case SHOW_SSL_CRL -> around.tls().revocations().show(rest);
-            case SHOW_SSL_CRT_LIST -> around.tls().lists().show(rest);
-            case DEL_SSL_CA -> around.tls().authorities().delete(rest);
-            case DEL_SSL_CRL -> around.tls().revocations().delete(rest);
-            case NEW_SSL_CA -> around.tls().authorities().create(rest);
-            case NEW_SSL_CRL -> around.tls().revocations().create(rest);
-            case SET_SSL_OCSP -> around.tls().ocsp().set(rest, payload);
-            case SET_SSL_TLS_KEY -> around.tls().ticketKeys().set(rest);
-            case SHOW_SSL_OCSP -> around.tls().ocsp().show(rest);
+            case ACME_RENEW -> context.renewals().renew(arguments);
+            case ACME_STATUS -> context.renewals().status();
+            case ABORT_SSL_CA -> context.tls().authorities().abort(arguments);
+            case ABORT_SSL_CERT -> context.tls().certificates().abort(arguments);
+            case ABORT_SSL_CRL -> context.tls().revocations().abort(arguments);
+            case ADD_SSL_CRT_LIST -> context.tls().lists().add(arguments, payload);
+            case COMMIT_SSL_CA -> context.tls().authorities().commit(arguments);
+            case COMMIT_SSL_CERT -> context.tls().certificates().commit(arguments);
+            case COMMIT_SSL_CRL -> context.tls().revocations().commit(arguments);
+            case DEL_SSL_CERT -> context.tls().certificates().delete(arguments);
+            case DEL_SSL_CRT_LIST -> context.tls().lists().delete(arguments);
+            case NEW_SSL_CERT -> context.tls().certificates().create(arguments);
+            case SET_SSL_CA -> context.tls().authorities().set(arguments, payload);
+            case SET_SSL_CERT -> context.tls().certificates().set(arguments, payload);
+            case SET_SSL_CRL -> context.tls().revocations().set(arguments, payload);
+            case SHOW_SSL_CA -> context.tls().authorities().show(arguments);
+            case SHOW_SSL_CERT -> context.tls().certificates().show(arguments);
+            case SHOW_SSL_CRL -> context.tls().revocations().show(arguments);
+            case SHOW_SSL_CRT_LIST -> context.tls().lists().show(arguments);
+            case DEL_SSL_CA -> context.tls().authorities().delete(arguments);
+            case DEL_SSL_CRL -> context.tls().revocations().delete(arguments);
+            case NEW_SSL_CA -> context.tls().authorities().create(arguments);
+            case NEW_SSL_CRL -> context.tls().revocations().create(arguments);
+            case SET_SSL_OCSP -> context.tls().ocsp().set(arguments, payload);
+            case SET_SSL_TLS_KEY -> context.tls().ticketKeys().set(arguments);
+            case SHOW_SSL_OCSP -> context.tls().ocsp().show(arguments);
             case SHOW_SSL_PROVIDERS ->
                     "Loaded providers : \n\t- " + TlsSessionFacts.implementation() + "\n";
-            case SHOW_TLS_KEYS -> around.tls().ticketKeys().show(rest);
+            case SHOW_TLS_KEYS -> context.tls().ticketKeys().show(arguments);
             default -> throw new IllegalArgumentException("not a TLS command: " + command);
         };
     }
 
-    private static String ofSession(Command command, List<String> rest, CommandSession session) {
+    private static String runSessionCommand(Command command, List<String> arguments, CommandSession session) {
         switch (command) {
             case SHOW_CLI_LEVEL -> {
                 return session.level().name().toLowerCase(java.util.Locale.ROOT) + "\n";
             }
             case HELP -> {
-                return Help.about(rest, session);
+                return Help.about(arguments, session);
             }
             case SET_TIMEOUT -> {
-                return setTimeout(rest, session);
+                return setTimeout(arguments, session);
             }
             case OPERATOR -> session.lowerTo(Level.OPERATOR);
             case USER -> session.lowerTo(Level.USER);
@@ -392,14 +392,14 @@ public final class RuntimeCommands {
         return "";
     }
 
-    private static String setTimeout(List<String> rest, CommandSession session) {
-        if (rest.isEmpty() || !rest.getFirst().equals("cli")) {
+    private static String setTimeout(List<String> arguments, CommandSession session) {
+        if (arguments.isEmpty() || !arguments.getFirst().equals("cli")) {
             return "'set timeout' only supports 'cli'.\n";
         }
-        if (rest.size() < 2) {
+        if (arguments.size() < 2) {
             return "Expects an integer value.\n";
         }
-        Long seconds = Numbers.seconds(rest.get(1));
+        Long seconds = NumericArguments.seconds(arguments.get(1));
         if (seconds == null) {
             return "Invalid timeout value.\n";
         }
@@ -408,23 +408,23 @@ public final class RuntimeCommands {
     }
 
     private PatternCommands acls() {
-        return new PatternCommands(around.running().get().config().patterns(), false);
+        return new PatternCommands(context.running().get().config().patterns(), false);
     }
 
     private PatternCommands maps() {
-        return new PatternCommands(around.running().get().config().patterns(), true);
+        return new PatternCommands(context.running().get().config().patterns(), true);
     }
 
     private TableCommands tables() {
-        return new TableCommands(around.tables().get());
+        return new TableCommands(context.tables().get());
     }
 
-    private String clearCounters(List<String> rest, CommandSession session) {
-        boolean all = !rest.isEmpty() && rest.getFirst().equals("all");
+    private String clearCounters(List<String> arguments, CommandSession session) {
+        boolean all = !arguments.isEmpty() && arguments.getFirst().equals("all");
         if (all && !session.isAtLeast(Level.ADMIN)) {
             return DENIED;
         }
-        RunningProxies running = around.running().get();
+        RunningProxies running = context.running().get();
         for (FrontendRuntime frontend : running.frontends()) {
             frontend.clearMaxima();
             frontend.listeners().forEach(listener -> listener.gauge().clearMaximum());

@@ -10,14 +10,14 @@ import io.netty.channel.ChannelOption;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Admission control for one {@code stats socket}. Gives each connection a {@link CommandConversation} with the configured access level. Called on event loops. */
+/** Admission control for one {@code stats socket}. Gives each connection a {@link CommandConnection} with the configured access level. Called on event loops. */
 public final class RuntimeSocket implements Admission {
 
     /** Retry interval at the connection limit; excess clients wait in the kernel's accept queue. */
-    private static final long ASK_AGAIN_MS = 100;
+    private static final long RETRY_INTERVAL_MS = 100;
 
     /** Connection limit of the master socket, as in HAProxy. */
-    private static final int MASTER_CALLERS = 10;
+    private static final int MAX_MASTER_CONNECTIONS = 10;
 
     /** Idle timeout of the master socket; HAProxy has none. */
     private static final long MASTER_TIMEOUT_MS = 24 * 3_600_000L;
@@ -25,7 +25,7 @@ public final class RuntimeSocket implements Admission {
     private final StatsSocket socket;
     private final Limits limits;
     private final Supplier<RuntimeCommands> commands;
-    private final Function<RuntimeCommands, Respondent> respondents;
+    private final Function<RuntimeCommands, CommandInterpreter> interpreters;
 
     /** Limits shared by all runtime sockets of the process. @param open number of open connections @param maxOpen maximum number of connections ({@code stats maxconn}) @param timeoutMs idle timeout ({@code stats timeout}) */
     public record Limits(Gauge open, int maxOpen, long timeoutMs) {}
@@ -39,11 +39,11 @@ public final class RuntimeSocket implements Admission {
             StatsSocket socket,
             Limits limits,
             Supplier<RuntimeCommands> commands,
-            Function<RuntimeCommands, Respondent> respondents) {
+            Function<RuntimeCommands, CommandInterpreter> interpreters) {
         this.socket = socket;
         this.limits = limits;
         this.commands = commands;
-        this.respondents = respondents;
+        this.interpreters = interpreters;
     }
 
     /** Creates the master socket ({@code -S}). */
@@ -54,14 +54,14 @@ public final class RuntimeSocket implements Admission {
             String version) {
         return new RuntimeSocket(
                 socket,
-                new Limits(new Gauge(), MASTER_CALLERS, MASTER_TIMEOUT_MS),
+                new Limits(new Gauge(), MAX_MASTER_CONNECTIONS, MASTER_TIMEOUT_MS),
                 commands,
-                runtime -> new MasterConversation(runtime, control, version));
+                runtime -> new MasterInterpreter(runtime, control, version));
     }
 
     @Override
     public long tryEnter() {
-        return limits.open().tryIncrement(limits.maxOpen()) ? 0 : ASK_AGAIN_MS;
+        return limits.open().tryIncrement(limits.maxOpen()) ? 0 : RETRY_INTERVAL_MS;
     }
 
     @Override
@@ -71,9 +71,9 @@ public final class RuntimeSocket implements Admission {
         connection
                 .pipeline()
                 .addLast(
-                        new CommandConversation(
+                        new CommandConnection(
                                 runtime,
-                                respondents.apply(runtime),
+                                interpreters.apply(runtime),
                                 new CommandSession(socket, limits.timeoutMs()),
                                 loop,
                                 socket.bind().id(),

@@ -1,13 +1,13 @@
 package io.aplomb.balancer.admin;
 
-import static io.aplomb.balancer.admin.CommandSyntax.word;
+import static io.aplomb.balancer.admin.CommandSyntax.token;
 
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.observability.stats.ServerAction;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.health.HealthEffect;
-import io.aplomb.balancer.upstream.health.WantedNumber;
+import io.aplomb.balancer.upstream.health.ParsedSetting;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import java.util.function.Function;
@@ -16,68 +16,68 @@ import java.util.function.Function;
 final class ServerCommands {
 
     private static final int MAX_PORT = 65_535;
-    private static final String BY = " by 'stats socket command'\n";
+    private static final String ORIGIN_SUFFIX = " by 'stats socket command'\n";
     private static final String WEIGHT_EXPECTED = "Require <weight> or <weight%>.\n";
 
-    private final RuntimeCommands.Surroundings around;
+    private final RuntimeCommands.Context context;
     private final CheckCommands checks;
 
-    ServerCommands(RuntimeCommands.Surroundings around, CheckCommands checks) {
-        this.around = around;
+    ServerCommands(RuntimeCommands.Context context, CheckCommands checks) {
+        this.context = context;
         this.checks = checks;
     }
 
-    String enable(List<String> rest) {
-        return with(rest, server -> apply(ServerAction.READY, server));
+    String enable(List<String> arguments) {
+        return withServer(arguments, server -> apply(ServerAction.READY, server));
     }
 
-    String disable(List<String> rest) {
-        return with(rest, server -> apply(ServerAction.MAINT, server));
+    String disable(List<String> arguments) {
+        return withServer(arguments, server -> apply(ServerAction.MAINT, server));
     }
 
-    String getWeight(List<String> rest) {
-        return with(
-                rest,
+    String getWeight(List<String> arguments) {
+        return withServer(
+                arguments,
                 server ->
                         "%d (initial %d)\n".formatted(server.userWeight(), server.initialWeight()));
     }
 
-    String setWeight(List<String> rest) {
-        return with(rest, server -> weigh(server, rest.subList(1, rest.size())));
+    String setWeight(List<String> arguments) {
+        return withServer(arguments, server -> changeWeight(server, arguments.subList(1, arguments.size())));
     }
 
-    String setMaxConn(List<String> rest) {
-        return with(
-                rest,
+    String setMaxConn(List<String> arguments) {
+        return withServer(
+                arguments,
                 server -> {
-                    if (rest.size() < 2) {
+                    if (arguments.size() < 2) {
                         return "Require <maxconn>.\n";
                     }
-                    WantedNumber wanted = WantedNumber.maxConn(rest.get(1));
-                    String refusal = wanted.refusal();
-                    if (refusal != null) {
-                        return refusal;
+                    ParsedSetting wanted = ParsedSetting.maxConn(arguments.get(1));
+                    String error = wanted.error();
+                    if (error != null) {
+                        return error;
                     }
                     HealthEffect limit = new HealthEffect.LimitConnections(wanted.value());
-                    around.control().change(server, _ -> List.of(limit));
+                    context.control().change(server, _ -> List.of(limit));
                     return "";
                 });
     }
 
-    String shutdownSessions(List<String> rest) {
-        return with(rest, server -> apply(ServerAction.KILL_SESSIONS, server));
+    String shutdownSessions(List<String> arguments) {
+        return withServer(arguments, server -> apply(ServerAction.KILL_SESSIONS, server));
     }
 
-    String set(List<String> rest) {
-        return with(
-                rest,
+    String set(List<String> arguments) {
+        return withServer(
+                arguments,
                 server -> {
-                    String what = rest.size() > 1 ? rest.get(1) : "";
-                    List<String> values = rest.subList(Math.min(2, rest.size()), rest.size());
-                    return switch (what) {
+                    String setting = arguments.size() > 1 ? arguments.get(1) : "";
+                    List<String> values = arguments.subList(Math.min(2, arguments.size()), arguments.size());
+                    return switch (setting) {
                         case "state" -> state(server, values);
                         case "health" -> health(server, values);
-                        case "weight" -> weigh(server, values);
+                        case "weight" -> changeWeight(server, values);
                         case "addr" -> address(server, values);
                         case "agent",
                                 "agent-addr",
@@ -85,7 +85,7 @@ final class ServerCommands {
                                 "agent-send",
                                 "check-addr",
                                 "check-port" ->
-                                checks.set(what, server, values);
+                                checks.set(setting, server, values);
                         case "fqdn" -> rename(server, values);
                         case "ssl" -> tls(server, values);
                         default ->
@@ -103,17 +103,17 @@ final class ServerCommands {
         String before = server.hostName();
         String wanted = values.getFirst();
         if (wanted.equals(before)) {
-            return "no need to change the FDQN" + BY; // HAProxy's spelling
+            return "no need to change the FDQN" + ORIGIN_SUFFIX; // HAProxy's spelling
         }
         try {
-            around.changes().get().rename(server, wanted);
+            context.changes().get().rename(server, wanted);
             return "%s/%s changed its FQDN from %s to %s%s"
                     .formatted(
                             server.backendRuntime().name(),
                             server.name(),
                             before == null ? "(null)" : before,
                             wanted,
-                            BY);
+                            ORIGIN_SUFFIX);
         } catch (RefusedChangeException refused) {
             return refused.reason();
         }
@@ -124,7 +124,7 @@ final class ServerCommands {
             return "'set server <srv> ssl' expects 'on' or 'off'.\n";
         }
         try {
-            around.changes().get().useTls(server, values.getFirst().equals("on"));
+            context.changes().get().useTls(server, values.getFirst().equals("on"));
             return "server ssl setting updated.\n";
         } catch (RefusedChangeException refused) {
             return refused.reason();
@@ -153,24 +153,24 @@ final class ServerCommands {
     }
 
     private String apply(ServerAction action, ServerRuntime server) {
-        action.apply(server, around.control());
+        action.apply(server, context.control());
         return "";
     }
 
-    private String weigh(ServerRuntime server, List<String> values) {
+    private String changeWeight(ServerRuntime server, List<String> values) {
         if (values.isEmpty()) {
             return WEIGHT_EXPECTED;
         }
-        WantedNumber wanted =
-                WantedNumber.weight(
+        ParsedSetting wanted =
+                ParsedSetting.weight(
                         values.getFirst(),
                         server.initialWeight(),
                         server.backendRuntime().part().hasFixedWeights());
-        String refusal = wanted.refusal();
-        if (refusal != null) {
-            return refusal;
+        String error = wanted.error();
+        if (error != null) {
+            return error;
         }
-        around.control().change(server, health -> health.weigh(wanted.value()));
+        context.control().change(server, health -> health.changeWeight(wanted.value()));
         return "";
     }
 
@@ -181,31 +181,31 @@ final class ServerCommands {
         }
         IpAddress wanted = IpAddress.parse(values.getFirst());
         if (wanted == null) {
-            return "Invalid addr '" + values.getFirst() + "'" + BY;
+            return "Invalid addr '" + values.getFirst() + "'" + ORIGIN_SUFFIX;
         }
         if (!(server.endpoint() instanceof EndpointSpec.Inet
                 || server.endpoint() instanceof EndpointSpec.Host)) {
             return "Update for the current server address family is only supported through configuration file"
-                    + BY;
+                    + ORIGIN_SUFFIX;
         }
         IpAddress before = server.address();
-        String told =
+        String message =
                 wanted.equals(before)
                         ? "no need to change the addr"
                         : "IP changed from '%s' to '%s'"
                                 .formatted(before == null ? "(none)" : before, wanted);
-        if (word(values, 1).equals("port")) {
-            told += ", " + moveToPort(server, wanted, word(values, 2));
+        if (token(values, 1).equals("port")) {
+            message += ", " + moveToPort(server, wanted, token(values, 2));
         }
         server.moveTo(new EndpointSpec.Inet(wanted, server.port()));
-        around.control()
+        context.control()
                 .change(
                         server,
                         health ->
                                 health.nameFound(
                                         String.valueOf(server.hostName()),
-                                        around.control().nowMs()));
-        return told + BY;
+                                        context.control().nowMs()));
+        return message + ORIGIN_SUFFIX;
     }
 
     /** Changes the port. A signed value is an offset from the port to which the client connected. */
@@ -232,7 +232,7 @@ final class ServerCommands {
                 : "%+d".formatted(server.portOffset());
     }
 
-    private String with(List<String> rest, Function<ServerRuntime, String> command) {
-        return NamedServer.with(around, rest, command);
+    private String withServer(List<String> arguments, Function<ServerRuntime, String> command) {
+        return ServerLookup.with(context, arguments, command);
     }
 }

@@ -7,28 +7,28 @@ import java.util.function.Function;
 /** Runtime API commands for sessions, including those of runtime socket clients. */
 final class SessionCommands {
 
-    private final RuntimeCommands.Surroundings around;
-    private final Callers callers;
+    private final RuntimeCommands.Context context;
+    private final RuntimeClients clients;
 
-    SessionCommands(RuntimeCommands.Surroundings around, Callers callers) {
-        this.around = around;
-        this.callers = callers;
+    SessionCommands(RuntimeCommands.Context context, RuntimeClients clients) {
+        this.context = context;
+        this.clients = clients;
     }
 
     /** Runs {@code show sess [<id>|all]}. As in HAProxy, an argument that is not an id lists all sessions, one per line. */
-    String show(List<String> rest) {
-        String wanted = rest.isEmpty() ? "" : rest.getFirst();
+    String show(List<String> arguments) {
+        String wanted = arguments.isEmpty() ? "" : arguments.getFirst();
         if (wanted.equals("all")) {
-            return list(around.sessions().sessions(), SessionText::details)
-                    + callers.lines(nowMs());
+            return list(context.sessions().sessions(), SessionText::details)
+                    + clients.lines(nowMs());
         }
         long number = SessionIds.parse(wanted);
         if (number < 0) {
-            return list(around.sessions().sessions(), SessionText::line) + callers.lines(nowMs());
+            return list(context.sessions().sessions(), SessionText::line) + clients.lines(nowMs());
         }
         String found =
-                list(around.sessions().session(number), SessionText::details)
-                        + callers.line(number, nowMs());
+                list(context.sessions().session(number), SessionText::details)
+                        + clients.line(number, nowMs());
         return found.isEmpty() ? "Session not found.\n" : found;
     }
 
@@ -38,17 +38,17 @@ final class SessionCommands {
         return out.toString();
     }
 
-    String shutDown(List<String> rest) {
-        long number = rest.isEmpty() ? -1 : SessionIds.parse(rest.getFirst());
+    String shutDown(List<String> arguments) {
+        long number = arguments.isEmpty() ? -1 : SessionIds.parse(arguments.getFirst());
         if (number < 0) {
             return "Session pointer expected (use 'show sess').\n";
         }
-        return callers.cut(number) || around.sessions().shutDown(number)
+        return clients.disconnect(number) || context.sessions().shutDown(number)
                 ? ""
                 : "No such session (use 'show sess').\n";
     }
 
     private long nowMs() {
-        return around.control().nowMs();
+        return context.control().nowMs();
     }
 }

@@ -50,16 +50,16 @@ final class SessionText {
                                 server == null ? "<none>" : server.name(),
                                 Durations.text(session.ageMs() / MS_PER_S),
                                 client.waitingBytes(),
-                                left(client.leftMs()),
+                                formatRemaining(client.leftMs()),
                                 upstream.waitingBytes(),
-                                left(upstream.leftMs()),
+                                formatRemaining(upstream.leftMs()),
                                 ESTABLISHED,
                                 client.descriptor(),
-                                number(session.dispatch()),
+                                stateNumber(session.dispatch()),
                                 upstream.descriptor(),
-                                left(expiryMs(session)),
+                                formatRemaining(expiryMs(session)),
                                 session.retries(),
-                                left(session.dispatchLeftMs()));
+                                formatRemaining(session.dispatchLeftMs()));
     }
 
     /** Formats the multi-line details for {@code show sess all} and {@code show sess ID}. */
@@ -77,8 +77,8 @@ final class SessionText {
                 "  conn_retries=%d, conn_exp=%s, exp=%s, age=%s, thread=%d\n"
                         .formatted(
                                 session.retries(),
-                                leftOrNever(session.dispatchLeftMs()),
-                                leftOrNever(expiryMs(session)),
+                                remainingOrNever(session.dispatchLeftMs()),
+                                remainingOrNever(expiryMs(session)),
                                 Durations.text(session.ageMs() / MS_PER_S),
                                 session.loop() + 1));
         proxies(session, out);
@@ -87,7 +87,7 @@ final class SessionText {
             out.append("  txn meth=%s status=%d\n".formatted(http.method(), http.status()));
         }
         side("scf", ESTABLISHED, session.clientSide(), out);
-        side("scb", number(session.dispatch()), session.serverSide(), out);
+        side("scb", stateNumber(session.dispatch()), session.serverSide(), out);
         return out.toString();
     }
 
@@ -142,10 +142,10 @@ final class SessionText {
                 "  %s state=%s fd=%d xprt=%s rex=%s i=%d total=%d\n"
                         .formatted(
                                 name,
-                                word(state),
+                                stateName(state),
                                 side.descriptor(),
                                 side.secure() ? "SSL" : "RAW",
-                                leftOrNever(side.leftMs()),
+                                remainingOrNever(side.leftMs()),
                                 side.waitingBytes(),
                                 side.totalBytes()));
     }
@@ -173,7 +173,7 @@ final class SessionText {
         };
     }
 
-    private static int number(Dispatch.State state) {
+    private static int stateNumber(Dispatch.State state) {
         return switch (state) {
             case IDLE -> 0;
             case CHOOSING, QUEUED -> 2;
@@ -183,7 +183,7 @@ final class SessionText {
         };
     }
 
-    private static String word(int state) {
+    private static String stateName(int state) {
         return switch (state) {
             case 0 -> "INI";
             case 2 -> "QUE";
@@ -203,11 +203,11 @@ final class SessionText {
                 .orElse(-1);
     }
 
-    private static String left(long leftMs) {
+    private static String formatRemaining(long leftMs) {
         return leftMs < 0 ? "" : Durations.text(leftMs / MS_PER_S);
     }
 
-    private static String leftOrNever(long leftMs) {
-        return leftMs < 0 ? "<NEVER>" : left(leftMs);
+    private static String remainingOrNever(long leftMs) {
+        return leftMs < 0 ? "<NEVER>" : formatRemaining(leftMs);
     }
 }

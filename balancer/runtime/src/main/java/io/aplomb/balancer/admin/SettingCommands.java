@@ -15,19 +15,19 @@ final class SettingCommands {
     private static final String SCOPE = "proc.";
     private static final String NO_NAME = "Missing process-wide variable identifier.\n";
 
-    private final RuntimeCommands.Surroundings around;
+    private final RuntimeCommands.Context context;
 
-    SettingCommands(RuntimeCommands.Surroundings around) {
-        this.around = around;
+    SettingCommands(RuntimeCommands.Context context) {
+        this.context = context;
     }
 
-    String getVariable(List<String> rest) {
-        if (rest.isEmpty()) {
+    String getVariable(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return NO_NAME;
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         VariableName parsed = name.startsWith(SCOPE) ? VariableName.parse(name) : null;
-        Value value = parsed == null ? null : around.process().variable(parsed);
+        Value value = parsed == null ? null : context.process().variable(parsed);
         if (value == null) {
             return "Variable not found.\n";
         }
@@ -38,71 +38,71 @@ final class SettingCommands {
                         Objects.requireNonNullElse(value.asText(), "").replaceAll("[^ -~]", "."));
     }
 
-    String setVariable(List<String> rest, CommandSession session) throws RefusedChangeException {
-        if (!session.isIn(Command.EXPERIMENTAL_MODE)) {
+    String setVariable(List<String> arguments, CommandSession session) throws RefusedChangeException {
+        if (!session.isModeEnabled(Command.EXPERIMENTAL_MODE)) {
             return "This command is restricted to experimental mode only.\n";
         }
-        if (rest.isEmpty()) {
+        if (arguments.isEmpty()) {
             return NO_NAME;
         }
-        boolean format = rest.size() > 1 && rest.get(1).equals("fmt");
-        int last = format || (rest.size() > 1 && rest.get(1).equals("expr")) ? 2 : 1;
-        if (rest.size() <= last) {
+        boolean format = arguments.size() > 1 && arguments.get(1).equals("fmt");
+        int last = format || (arguments.size() > 1 && arguments.get(1).equals("expr")) ? 2 : 1;
+        if (arguments.size() <= last) {
             return "Missing either 'expr', 'fmt' or expression.\n";
         }
-        if (rest.size() > last + 1) {
+        if (arguments.size() > last + 1) {
             return last == 1
                     ? "'set var': arg type must be either 'expr' or 'fmt' but got '%s'."
-                            .formatted(rest.get(1))
+                            .formatted(arguments.get(1))
                     : "Too many arguments. Spaces must be escaped using a backslash.\n";
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         if (name.matches("(sess|txn|req|res|check)\\..+")) {
             return "'set var': cannot set variable '%s', only scope 'proc' is permitted here."
                     .formatted(name);
         }
-        around.process()
+        context.process()
                 .set(
-                        around.running()
+                        context.running()
                                 .get()
                                 .config()
                                 .parser()
-                                .variable(name, rest.get(last), format));
+                                .variable(name, arguments.get(last), format));
         return "";
     }
 
-    String enableCookies(List<String> rest, boolean on) throws RefusedChangeException {
-        cookies(rest).enable(on);
+    String enableCookies(List<String> arguments, boolean on) throws RefusedChangeException {
+        cookies(arguments).enable(on);
         return "";
     }
 
-    String setCookieKey(List<String> rest) throws RefusedChangeException {
-        DynamicCookies cookies = cookies(rest);
-        if (rest.size() < 2) {
+    String setCookieKey(List<String> arguments) throws RefusedChangeException {
+        DynamicCookies cookies = cookies(arguments);
+        if (arguments.size() < 2) {
             return "String value expected.\n";
         }
-        cookies.key(rest.get(1));
+        cookies.key(arguments.get(1));
         return "";
     }
 
-    private DynamicCookies cookies(List<String> rest) throws RefusedChangeException {
-        return MembershipCommands.backend(around.running().get(), rest).dynamicCookies();
+    private DynamicCookies cookies(List<String> arguments) throws RefusedChangeException {
+        return MembershipCommands.backend(context.running().get(), arguments).dynamicCookies();
     }
 
-    static String mode(Command mode, List<String> rest, CommandSession session) {
-        if (rest.isEmpty()) {
-            return mode.words().getFirst() + (session.isIn(mode) ? " is ON\n" : " is OFF\n");
+    static String mode(Command mode, List<String> arguments, CommandSession session) {
+        if (arguments.isEmpty()) {
+            return mode.keywords().getFirst() + (session.isModeEnabled(mode) ? " is ON\n" : " is OFF\n");
         }
-        session.switchMode(mode, rest.getFirst().equals("on"));
+        session.switchMode(mode, arguments.getFirst().equals("on"));
         return "";
     }
 
-    static String severityOutput(List<String> rest, CommandSession session) {
-        if (rest.isEmpty() || !Set.of("none", "number", "string").contains(rest.getFirst())) {
+    static String severityOutput(List<String> arguments, CommandSession session) {
+        if (arguments.isEmpty() || !Set.of("none", "number", "string").contains(arguments.getFirst())) {
             return "one of 'none', 'number', 'string' is a required argument\n";
         }
         session.severityOutput(
-                StatsSocket.SeverityOutput.valueOf(rest.getFirst().toUpperCase(Locale.ROOT)));
+                StatsSocket.SeverityOutput.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT)));
         return "";
     }
 }

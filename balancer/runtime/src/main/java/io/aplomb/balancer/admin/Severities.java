@@ -19,29 +19,29 @@ final class Severities {
 
     private Severities() {}
 
-    static String mark(Command command, String answer, SeverityOutput form) {
-        if (form == SeverityOutput.NONE || answer.isEmpty() || begins(answer, PROGRESS)) {
-            return answer;
+    static String mark(Command command, String response, SeverityOutput form) {
+        if (form == SeverityOutput.NONE || response.isEmpty() || startsWith(response, PROGRESS)) {
+            return response;
         }
         boolean number = form == SeverityOutput.NUMBER;
-        String info = (number ? "[6]: " : "[info]: ") + answer;
-        if (Set.of("show", "get", "help").contains(command.words().getFirst())
+        String info = (number ? "[6]: " : "[info]: ") + response;
+        if (Set.of("show", "get", "help").contains(command.keywords().getFirst())
                 || command == Command.ACME_STATUS) {
-            if (!begins(answer, NO_DUMP)) {
+            if (!startsWith(response, NO_DUMP)) {
                 return switch (command) {
                     case SHOW_VERSION, SHOW_CLI_LEVEL, GET_VAR, HELP -> info;
-                    default -> answer;
+                    default -> response;
                 };
             }
-        } else if (begins(answer, DONE)) {
+        } else if (startsWith(response, DONE)) {
             return info;
-        } else if (begins(answer, MOVED)) {
-            return (number ? "[4]: " : "[warning]: ") + answer;
+        } else if (startsWith(response, MOVED)) {
+            return (number ? "[4]: " : "[warning]: ") + response;
         }
-        return (number ? "[3]: " : "[err]: ") + answer;
+        return (number ? "[3]: " : "[err]: ") + response;
     }
 
-    private static boolean begins(String answer, Pattern pattern) {
-        return pattern.matcher(answer).lookingAt();
+    private static boolean startsWith(String response, Pattern pattern) {
+        return pattern.matcher(response).lookingAt();
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.admin;
 
-import static io.aplomb.balancer.admin.CommandSyntax.word;
+import static io.aplomb.balancer.admin.CommandSyntax.token;
 
 import io.aplomb.balancer.admin.dynamic.StateText;
 import io.aplomb.balancer.model.StatsSocket;
@@ -10,7 +10,7 @@ import io.aplomb.balancer.observability.stats.StatsJson;
 import io.aplomb.balancer.observability.stats.StatsSnapshot;
 import io.aplomb.balancer.observability.stats.StatsText;
 import io.aplomb.balancer.state.BackendRuntime;
-import io.aplomb.balancer.state.PoolFigures;
+import io.aplomb.balancer.state.PoolMetrics;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.base.net.IpAddress;
@@ -28,63 +28,63 @@ final class ShowCommands {
 
     private static final String NO_BACKEND = "Can't find backend.\n";
 
-    private final RuntimeCommands.Surroundings around;
+    private final RuntimeCommands.Context context;
 
-    ShowCommands(RuntimeCommands.Surroundings around) {
-        this.around = around;
+    ShowCommands(RuntimeCommands.Context context) {
+        this.context = context;
     }
 
     private RunningProxies running() {
-        return around.running().get();
+        return context.running().get();
     }
 
     /** Runs {@code show stat [domain <proxy|resolvers>] ...}. */
-    String statistics(List<String> rest) {
-        if (!word(rest, 0).equals("domain")) {
-            return ofProxies(rest);
+    String statistics(List<String> arguments) {
+        if (!token(arguments, 0).equals("domain")) {
+            return proxyStatistics(arguments);
         }
-        return switch (word(rest, 1)) {
-            case "proxy" -> ofProxies(rest.subList(2, rest.size()));
+        return switch (token(arguments, 1)) {
+            case "proxy" -> proxyStatistics(arguments.subList(2, arguments.size()));
             case "resolvers" ->
-                    rest.contains("json")
+                    arguments.contains("json")
                             ? "Resolvers are shown as CSV or 'typed' only.\n"
                             : ResolverText.statistics(
-                                    around.nameServers().get(), rest.contains("typed"));
+                                    context.nameServers().get(), arguments.contains("typed"));
             default -> "Invalid statistics domain.\n";
         };
     }
 
     /** Runs {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
-    private String ofProxies(List<String> rest) {
-        StatsSnapshot snapshot = around.statistics().read(running());
+    private String proxyStatistics(List<String> arguments) {
+        StatsSnapshot snapshot = context.statistics().read(running());
         int proxyId = -1;
         int types = -1;
         int id = -1;
-        if (rest.size() >= 3 && isNumber(rest.get(1)) && isNumber(rest.get(2))) {
-            proxyId = isNumber(rest.getFirst()) ? number(rest.getFirst()) : idOf(rest.getFirst());
+        if (arguments.size() >= 3 && isNumber(arguments.get(1)) && isNumber(arguments.get(2))) {
+            proxyId = isNumber(arguments.getFirst()) ? number(arguments.getFirst()) : idOf(arguments.getFirst());
             if (proxyId == 0) {
                 return "No such proxy.\n";
             }
-            types = number(rest.get(1));
-            id = number(rest.get(2));
+            types = number(arguments.get(1));
+            id = number(arguments.get(2));
         }
-        boolean up = rest.contains("up");
-        boolean withoutMaintenance = rest.contains("no-maint");
+        boolean up = arguments.contains("up");
+        boolean withoutMaintenance = arguments.contains("no-maint");
         StatsFilter filter = new StatsFilter(proxyId, types, id, up, withoutMaintenance);
-        if (rest.contains("json")) {
+        if (arguments.contains("json")) {
             return StatsJson.stats(snapshot, filter);
         }
-        return rest.contains("typed")
-                ? StatsText.typed(snapshot, filter, rest.contains("desc"))
+        return arguments.contains("typed")
+                ? StatsText.typed(snapshot, filter, arguments.contains("desc"))
                 : StatsText.csv(snapshot, filter);
     }
 
     private static boolean isNumber(String text) {
-        return text.equals("-1") || Numbers.natural(text) != null;
+        return text.equals("-1") || NumericArguments.natural(text) != null;
     }
 
     private static int number(String text) {
-        Long number = Numbers.natural(text);
+        Long number = NumericArguments.natural(text);
         return number == null || number > Integer.MAX_VALUE ? -1 : number.intValue();
     }
 
@@ -100,13 +100,13 @@ final class ShowCommands {
     }
 
     /** Runs {@code show info [typed|json|desc]*}. */
-    String info(List<String> rest) {
-        StatsSnapshot snapshot = around.statistics().read(running());
-        if (rest.contains("json")) {
+    String info(List<String> arguments) {
+        StatsSnapshot snapshot = context.statistics().read(running());
+        if (arguments.contains("json")) {
             return StatsJson.info(snapshot);
         }
-        boolean described = rest.contains("desc");
-        return rest.contains("typed")
+        boolean described = arguments.contains("desc");
+        return arguments.contains("typed")
                 ? InfoText.typed(snapshot, described)
                 : InfoText.plain(snapshot, described);
     }
@@ -122,27 +122,27 @@ final class ShowCommands {
     }
 
     /** Runs {@code show env [NAME]}, which lists the environment used to parse the configuration. */
-    String environment(List<String> rest) {
+    String environment(List<String> arguments) {
         Map<String, String> environment = new TreeMap<>(running().config().environment());
-        if (rest.isEmpty()) {
+        if (arguments.isEmpty()) {
             StringBuilder out = new StringBuilder();
             environment.forEach((name, value) -> out.append(name + "=" + value + "\n"));
             return out.toString();
         }
-        String value = environment.get(rest.getFirst());
-        return value == null ? "Variable not found\n" : rest.getFirst() + "=" + value + "\n";
+        String value = environment.get(arguments.getFirst());
+        return value == null ? "Variable not found\n" : arguments.getFirst() + "=" + value + "\n";
     }
 
     /** Runs {@code show errors [<iid>|<proxy>] [request|response]}. */
-    String errors(List<String> rest) {
-        if (!rest.isEmpty() && !isNumber(rest.getFirst()) && idOf(rest.getFirst()) == 0) {
+    String errors(List<String> arguments) {
+        if (!arguments.isEmpty() && !isNumber(arguments.getFirst()) && idOf(arguments.getFirst()) == 0) {
             return "No such proxy.\n";
         }
-        String proxy = rest.isEmpty() ? "-1" : rest.getFirst();
+        String proxy = arguments.isEmpty() ? "-1" : arguments.getFirst();
         return ErrorText.of(
                 running().errors(),
                 isNumber(proxy) ? number(proxy) : idOf(proxy),
-                rest.size() > 1 ? rest.get(1) : "",
+                arguments.size() > 1 ? arguments.get(1) : "",
                 Instant.now());
     }
 
@@ -160,17 +160,17 @@ final class ShowCommands {
         return out.toString();
     }
 
-    private @Nullable Collection<BackendRuntime> backends(List<String> rest) {
-        if (rest.isEmpty()) {
+    private @Nullable Collection<BackendRuntime> backends(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return running().backends();
         }
-        BackendRuntime backend = NamedServer.backend(running(), rest.getFirst());
+        BackendRuntime backend = ServerLookup.backend(running(), arguments.getFirst());
         return backend == null ? null : List.of(backend);
     }
 
     /** Runs {@code show servers conn}. */
-    String serverConnections(List<String> rest) {
-        Collection<BackendRuntime> backends = backends(rest);
+    String serverConnections(List<String> arguments) {
+        Collection<BackendRuntime> backends = backends(arguments);
         if (backends == null) {
             return NO_BACKEND;
         }
@@ -201,8 +201,8 @@ final class ShowCommands {
                         server.port(),
                         server.config().poolPurgeDelayMs(),
                         server.usedConnections().current(),
-                        server.connectionDemand(PoolFigures::peak),
-                        server.connectionDemand(PoolFigures::needed),
+                        server.connectionDemand(PoolMetrics::peak),
+                        server.connectionDemand(PoolMetrics::needed),
                         Math.max(0, idle - proven),
                         proven,
                         server.config().poolMaxConn(),
@@ -214,12 +214,12 @@ final class ShowCommands {
     }
 
     /** Runs {@code show servers state}, whose output is version 1 of the state file format. */
-    String serverStates(List<String> rest) {
-        Collection<BackendRuntime> backends = backends(rest);
+    String serverStates(List<String> arguments) {
+        Collection<BackendRuntime> backends = backends(arguments);
         if (backends == null) {
             return NO_BACKEND;
         }
-        return StateText.of(backends, around.control().nowMs());
+        return StateText.of(backends, context.control().nowMs());
     }
 
     private static String address(ServerRuntime server) {

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.admin;
 
-import static io.aplomb.balancer.admin.CommandSyntax.word;
+import static io.aplomb.balancer.admin.CommandSyntax.token;
 
 import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.observability.log.Rings;
@@ -36,19 +36,19 @@ record TraceCommands(Traces traces, Rings rings) {
               verbosity : list/set trace output verbosity
             """;
 
-    String trace(List<String> rest) throws RefusedChangeException {
-        if (rest.isEmpty()) {
+    String trace(List<String> arguments) throws RefusedChangeException {
+        if (arguments.isEmpty()) {
             return SOURCES
                     + " [.] 0          : not a source, will immediately stop all traces\n"
                     + sources(each -> ": " + each.source().description());
         }
-        if (rest.getFirst().equals("0")) {
+        if (arguments.getFirst().equals("0")) {
             traces.all().forEach(each -> each.state(State.STOPPED));
             return "All traces now stopped";
         }
-        Trace trace = named(rest.getFirst());
-        String value = word(rest, 2);
-        return switch (word(rest, 1)) {
+        Trace trace = named(arguments.getFirst());
+        String value = token(arguments, 2);
+        return switch (token(arguments, 1)) {
             case "" -> USAGE;
             case "event" -> events(trace, Action.REPORT, value);
             case "start" -> action(trace, Action.START, State.RUNNING, value);
@@ -70,8 +70,8 @@ record TraceCommands(Traces traces, Rings rings) {
         };
     }
 
-    String show(List<String> rest) throws RefusedChangeException {
-        if (rest.isEmpty()) {
+    String show(List<String> arguments) throws RefusedChangeException {
+        if (arguments.isEmpty()) {
             return SOURCES
                     + sources(
                             each ->
@@ -81,7 +81,7 @@ record TraceCommands(Traces traces, Rings rings) {
                                                     dropped(each),
                                                     each.source().description()));
         }
-        Trace trace = named(rest.getFirst());
+        Trace trace = named(arguments.getFirst());
         StringBuilder out =
                 new StringBuilder(
                         "Trace status for %s:\n  - sink: %s [%d dropped]\n"
@@ -122,14 +122,14 @@ record TraceCommands(Traces traces, Rings rings) {
     private List<String> sinks() {
         return Stream.concat(
                         Stream.of(Trace.NO_SINK, "stdout", "stderr"),
-                        rings.figures().stream().map(Rings.Figures::name))
+                        rings.metrics().stream().map(Rings.Metrics::name))
                 .toList();
     }
 
     private long dropped(Trace trace) {
-        return rings.figures().stream()
+        return rings.metrics().stream()
                 .filter(ring -> ring.name().equals(trace.sink()))
-                .mapToLong(Rings.Figures::dropped)
+                .mapToLong(Rings.Metrics::dropped)
                 .sum();
     }
 
@@ -146,17 +146,17 @@ record TraceCommands(Traces traces, Rings rings) {
             return listEvents(trace, action);
         }
         String name = value.replaceFirst("^[-+!]", "");
-        List<Event> meant =
+        List<Event> matching =
                 Stream.of(Event.values())
                         .filter(
                                 event ->
                                         name.matches("any|none")
                                                 || name.equals(trace.source().label(event)))
                         .toList();
-        meant.forEach(
+        matching.forEach(
                 event ->
                         trace.set(action, event, !name.equals("none") && !value.matches("[-!].*")));
-        return meant.isEmpty() ? "No such trace event" : "";
+        return matching.isEmpty() ? "No such trace event" : "";
     }
 
     private static String listEvents(Trace trace, Action action) {
@@ -183,15 +183,15 @@ record TraceCommands(Traces traces, Rings rings) {
     }
 
     private static char sign(Trace trace, Action action, Event event) {
-        return trace.does(action, event) ? '+' : '-';
+        return trace.isEnabled(action, event) ? '+' : '-';
     }
 
     /** A setting with a fixed set of values, which are listed if the command names none. */
-    private record Setting<T>(String title, String refusal, List<T> values, T current) {
-        static <E extends Enum<E>> Setting<E> of(String title, String refusal, E current) {
+    private record Setting<T>(String title, String error, List<T> values, T current) {
+        static <E extends Enum<E>> Setting<E> of(String title, String error, E current) {
             return new Setting<>(
                     title,
-                    refusal,
+                    error,
                     List.of(current.getDeclaringClass().getEnumConstants()),
                     current);
         }
@@ -210,7 +210,7 @@ record TraceCommands(Traces traces, Rings rings) {
             Optional<T> found =
                     values.stream().filter(each -> label(each).equals(wanted)).findFirst();
             found.ifPresent(set);
-            return found.isPresent() ? "" : refusal;
+            return found.isPresent() ? "" : error;
         }
 
         private String label(T value) {

@@ -10,16 +10,16 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Clock;
 import org.jspecify.annotations.Nullable;
 
-/** Engine options that are not part of the configuration file. @param loops the number of event loops; 0 uses {@code nbthread}, or else one per processor @param services the services that sessions report to @param surroundings the provider of stick tables and user lists */
+/** Engine options that are not part of the configuration file. @param loops the number of event loops; 0 uses {@code nbthread}, or else one per processor @param services the services that sessions report to @param ruleResources the provider of stick tables and user lists */
 public record EngineOptions(
         int loops,
         Transport transport,
         Clock clock,
         SessionServices services,
-        Surroundings surroundings) {
+        RuleResources ruleResources) {
 
     /** Resources outside the engine that rules use. Called on event loops. */
-    public interface Surroundings {
+    public interface RuleResources {
         /** Returns the named stick table of a configuration, or null. */
         @Nullable TrackingTable table(RunningProxies proxies, String name);
 

@@ -25,10 +25,10 @@ final class EngineSessions implements SessionDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(EngineSessions.class);
 
     /** Number of sessions scanned before yielding to the loop's other work. */
-    private static final int SESSIONS_PER_TURN = 256;
+    private static final int SESSIONS_PER_BATCH = 256;
 
     /** A loop that has not responded within this time is considered hung and is skipped. */
-    private static final long PATIENCE_MS = 5_000;
+    private static final long TIMEOUT_MS = 5_000;
 
     private final Supplier<List<SessionContext>> contexts;
 
@@ -40,53 +40,53 @@ final class EngineSessions implements SessionDirectory {
     @Override
     public List<SessionView> sessions() {
         List<SessionView> views = new ArrayList<>();
-        List<Round> rounds = start(_ -> true, false);
-        rounds.forEach(round -> views.addAll(round.await()));
+        List<Scan> scans = start(_ -> true, false);
+        scans.forEach(scan -> views.addAll(scan.await()));
         return views;
     }
 
     @Override
     public List<SessionView> session(long number) {
         List<SessionView> views = new ArrayList<>();
-        List<Round> rounds = start(session -> session.number() == number, false);
-        rounds.forEach(round -> views.addAll(round.await()));
+        List<Scan> scans = start(session -> session.number() == number, false);
+        scans.forEach(scan -> views.addAll(scan.await()));
         return views;
     }
 
     @Override
     public boolean shutDown(long number) {
         boolean found = false;
-        for (Round round : start(session -> session.number() == number, true)) {
-            found |= !round.await().isEmpty();
+        for (Scan scan : start(session -> session.number() == number, true)) {
+            found |= !scan.await().isEmpty();
         }
         return found;
     }
 
-    private List<Round> start(Predicate<LiveSession> wanted, boolean ending) {
-        List<Round> rounds =
-                contexts.get().stream().map(each -> new Round(each, wanted, ending)).toList();
-        rounds.forEach(Round::start);
-        return rounds;
+    private List<Scan> start(Predicate<LiveSession> filter, boolean terminate) {
+        List<Scan> scans =
+                contexts.get().stream().map(each -> new Scan(each, filter, terminate)).toList();
+        scans.forEach(Scan::start);
+        return scans;
     }
 
     /** One scan of the sessions of one loop. All fields except the result are confined to the loop. */
-    private static final class Round implements Runnable {
+    private static final class Scan implements Runnable {
         private final SessionContext context;
-        private final Predicate<LiveSession> wanted;
-        private final boolean ending;
+        private final Predicate<LiveSession> filter;
+        private final boolean terminate;
         private final List<SessionView> views = new ArrayList<>();
         private final CompletableFuture<List<SessionView>> result = new CompletableFuture<>();
         private List<LiveSession> sessions = List.of();
         private int next;
 
-        Round(SessionContext context, Predicate<LiveSession> wanted, boolean ending) {
+        Scan(SessionContext context, Predicate<LiveSession> filter, boolean terminate) {
             this.context = context;
-            this.wanted = wanted;
-            this.ending = ending;
+            this.filter = filter;
+            this.terminate = terminate;
         }
 
         void start() {
-            turn(
+            submit(
                     () -> {
                         sessions = LiveSessions.of(context).all();
                         run();
@@ -96,28 +96,28 @@ final class EngineSessions implements SessionDirectory {
         /** Scans the next batch. Sessions that ended after the scan started have no view and are skipped. */
         @Override
         public void run() {
-            int end = Math.min(sessions.size(), next + SESSIONS_PER_TURN);
+            int end = Math.min(sessions.size(), next + SESSIONS_PER_BATCH);
             for (; next < end; next++) {
-                look(sessions.get(next));
+                inspect(sessions.get(next));
             }
             if (next < sessions.size()) {
-                turn(this);
+                submit(this);
             } else {
                 result.complete(views);
             }
         }
 
-        private void look(LiveSession session) {
-            SessionView view = wanted.test(session) ? session.view() : null;
+        private void inspect(LiveSession session) {
+            SessionView view = filter.test(session) ? session.view() : null;
             if (view != null) {
                 views.add(view);
-                if (ending) {
+                if (terminate) {
                     session.shutDown(ErrorKind.KILLED);
                 }
             }
         }
 
-        private void turn(Runnable task) {
+        private void submit(Runnable task) {
             Loop loop = context.loop();
             try {
                 loop.execute(task);
@@ -129,7 +129,7 @@ final class EngineSessions implements SessionDirectory {
         /** Waits for the result, which is empty if the loop does not respond. */
         List<SessionView> await() {
             try {
-                return result.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+                return result.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 LOG.warn("loop {} did not report its sessions in time", context.loop().index());
             } catch (InterruptedException e) {

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.engine;
 
 import io.aplomb.balancer.expr.facts.ProcessFacts;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ProxyConfig;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -28,7 +28,7 @@ final class ProgramFacts implements ProcessFacts {
     static String readHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "localhost";
         }
     }
@@ -78,6 +78,6 @@ final class ProgramFacts implements ProcessFacts {
     public @Nullable String environment(String name) {
         String value = config.environment().get(name);
         // Inherited values are Unicode; values from setenv are already byte strings.
-        return value == null ? null : Octets.encodeUtf8(Octets.decodeUtf8(value));
+        return value == null ? null : ByteStrings.encodeUtf8(ByteStrings.decodeUtf8(value));
     }
 }

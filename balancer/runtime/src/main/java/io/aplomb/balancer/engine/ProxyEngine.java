@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import io.aplomb.balancer.admin.Liveness;
 import io.aplomb.balancer.admin.SessionDirectory;
-import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.EntryPoint;
 import io.aplomb.balancer.listener.LiveSession;
 import io.aplomb.balancer.listener.LiveSessions;
 import io.aplomb.balancer.listener.SessionContext;
@@ -18,7 +18,7 @@ import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.HttpRules;
 import io.aplomb.balancer.routing.stream.ProcessVariables;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.routing.stream.StreamWorld;
+import io.aplomb.balancer.routing.stream.StreamEnvironment;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.FrontendRuntime.ListenerRuntime;
@@ -57,20 +57,20 @@ import java.util.function.Consumer;
 public final class ProxyEngine {
 
     /** A loop that cannot run a task within this time is not serving clients promptly either. */
-    private static final long LOOP_PATIENCE_MS = 500;
+    private static final long LOOP_TIMEOUT_MS = 500;
 
     /** Grace period for a connection that a reload cannot migrate. It lets a busy client learn of the close from a response, so that no request races with the close. */
     private static final long LAST_REQUEST_MS = 5_000;
 
     private final EngineOptions options;
     private final Loops loops;
-    private final ProcessDoor processDoor;
-    private final LoopWorld.WholeProcess process;
+    private final ProcessAdmission processAdmission;
+    private final LoopEnvironment.ProcessState process;
     private final List<Map<Class<?>, Object>> loopLocals = new ArrayList<>();
     private final Map<ListenKey, Listener> listeners = new LinkedHashMap<>();
 
-    /** Listeners opened by {@link #listenAlways}. */
-    private final List<Listener> always = new ArrayList<>();
+    /** Listeners opened by {@link #listenPermanently}. */
+    private final List<Listener> permanentListeners = new ArrayList<>();
 
     private final ReloadMarks reloadMarks = new ReloadMarks();
 
@@ -102,13 +102,13 @@ public final class ProxyEngine {
     private record Generation(
             RunningProxies proxies,
             List<SessionContext> contexts,
-            Map<ListenKey, FrontendDoor> doors,
+            Map<ListenKey, FrontendAdmission> admissions,
             Map<ListenKey, Service> services) {
 
         /** Returns every listening address with its bind line and admission. */
         Map<ListenKey, Service> addresses() {
             Map<ListenKey, Service> all = new LinkedHashMap<>();
-            doors.forEach((key, door) -> all.put(key, new Service(door.bind(), door)));
+            admissions.forEach((key, admission) -> all.put(key, new Service(admission.bind(), admission)));
             all.putAll(services);
             return all;
         }
@@ -117,21 +117,21 @@ public final class ProxyEngine {
     private ProxyEngine(Plan plan, EngineOptions options) throws BindFailure {
         ProxyConfig config = plan.config();
         this.options = options;
-        int wanted = options.loops() > 0 ? options.loops() : config.global().threads();
+        int required = options.loops() > 0 ? options.loops() : config.global().threads();
         this.loops =
                 Loops.start(
                         options.transport(),
-                        wanted,
+                        required,
                         config.global().tuning().kernel().loops().maxPollEvents());
-        this.processDoor =
-                new ProcessDoor(config.global(), options.clock(), loops, this::resumeAccepting);
+        this.processAdmission =
+                new ProcessAdmission(config.global(), options.clock(), loops, this::resumeAccepting);
         this.process =
-                new LoopWorld.WholeProcess(
+                new LoopEnvironment.ProcessState(
                         options.clock(),
                         new ProcessVariables(),
-                        processDoor.all().connections(),
+                        processAdmission.slots().connections(),
                         new AtomicLong(),
-                        options.surroundings(),
+                        options.ruleResources(),
                         ZoneId.systemDefault());
         loops.all().forEach(_ -> loopLocals.add(new HashMap<>()));
         try {
@@ -143,7 +143,7 @@ public final class ProxyEngine {
         }
     }
 
-    /** Binds all addresses. Connections are not accepted until {@link #begin}. @throws BindFailure for the first address that cannot be bound; nothing is left running */
+    /** Binds all addresses. Connections are not accepted until {@link #startAccepting}. @throws BindFailure for the first address that cannot be bound; nothing is left running */
     public static ProxyEngine start(Plan plan, EngineOptions options) throws BindFailure {
         return start(plan, options, InheritedSockets.none());
     }
@@ -163,23 +163,23 @@ public final class ProxyEngine {
     }
 
     /** Starts accepting connections. */
-    public synchronized void begin() {
-        listeners.values().forEach(Listener::begin);
+    public synchronized void startAccepting() {
+        listeners.values().forEach(Listener::startAccepting);
     }
 
     /** Starts listening immediately on an address that stays open across reloads until the engine stops. @throws BindFailure if the address cannot be bound */
-    public synchronized void listenAlways(Service service) throws BindFailure {
+    public synchronized void listenPermanently(Service service) throws BindFailure {
         Listener listener =
                 loops.listeners()
                         .open(service.bind(), service.admission(), InheritedSockets.none());
         try {
             listener.publish();
         } catch (IOException refused) {
-            listener.giveUp();
+            listener.rollBack();
             throw Listeners.failure(service.bind(), refused);
         }
-        listener.begin();
-        always.add(listener);
+        listener.startAccepting();
+        permanentListeners.add(listener);
     }
 
     /** Returns the proxies of the active configuration. */
@@ -212,24 +212,24 @@ public final class ProxyEngine {
 
     /** Returns the process-wide connection limit. */
     public int maxConn() {
-        return processDoor.maxConnections();
+        return processAdmission.maxConnections();
     }
 
     /** Returns the process-wide limits and load counters. */
     public ProcessLoad load() {
-        return processDoor;
+        return processAdmission;
     }
 
     /** Reports how many loops respond and how many listeners are bound. */
     Liveness liveness() {
-        List<Listener> wanted = open;
-        int bound = (int) wanted.stream().filter(Listener::isBound).count();
-        return new Liveness(loopCount(), loops.answering(LOOP_PATIENCE_MS), wanted.size(), bound);
+        List<Listener> required = open;
+        int bound = (int) required.stream().filter(Listener::isBound).count();
+        return new Liveness(loopCount(), loops.countResponsive(LOOP_TIMEOUT_MS), required.size(), bound);
     }
 
     /** Changes the process-wide connection limit until the next reload. */
     public void maxConn(int limit) {
-        processDoor.all().limit(limit);
+        processAdmission.slots().limit(limit);
         resumeAccepting();
     }
 
@@ -270,7 +270,7 @@ public final class ProxyEngine {
             done = true;
         } finally {
             if (!done) {
-                opened.values().forEach(Listener::giveUp);
+                opened.values().forEach(Listener::rollBack);
             }
         }
         swap(next, opened);
@@ -279,7 +279,7 @@ public final class ProxyEngine {
     private void swap(Generation next, Map<ListenKey, Listener> opened) {
         Generation old = current;
         next.proxies().continueFrom(old.proxies());
-        processDoor.use(next.proxies().config().global());
+        processAdmission.configure(next.proxies().config().global());
         setVariables(next);
         long firstNew = process.requests().get();
         current = next;
@@ -291,15 +291,15 @@ public final class ProxyEngine {
                                 kept.reassign(address.admission());
                             }
                         });
-        old.doors()
+        old.admissions()
                 .forEach(
-                        (key, former) -> {
-                            FrontendDoor door = next.doors().get(key);
-                            if (door != null) {
-                                former.replacedBy(door);
+                        (key, previous) -> {
+                            FrontendAdmission admission = next.admissions().get(key);
+                            if (admission != null) {
+                                previous.replacedBy(admission);
                             }
                         });
-        opened.values().forEach(Listener::begin);
+        opened.values().forEach(Listener::startAccepting);
         listeners.putAll(opened);
         closeAllBut(next.addresses().keySet(), old);
         open = List.copyOf(listeners.values());
@@ -308,20 +308,20 @@ public final class ProxyEngine {
         for (SessionContext context : next.contexts()) {
             context.loop().execute(() -> SpareExchanges.followReload(context));
         }
-        cutOutdated(firstNew);
-        endLeftovers(old.proxies());
+        abortOutdated(firstNew);
+        scheduleOldSessionClose(old.proxies());
     }
 
     /** Limits how long sessions of the previous configuration may continue (manual 3.1 "hard-stop-after"). */
-    private void endLeftovers(RunningProxies former) {
-        long serial = former.serial();
-        long hardStopMs = former.config().global().hardStopAfterMs();
-        long spreadMs = former.config().global().process().lifecycle().closeSpreadMs();
+    private void scheduleOldSessionClose(RunningProxies previous) {
+        long serial = previous.serial();
+        long hardStopMs = previous.config().global().hardStopAfterMs();
+        long spreadMs = previous.config().global().process().lifecycle().closeSpreadMs();
         if (spreadMs != Lifecycle.NEVER) {
             eachSessionIn(
                     Math.max(LAST_REQUEST_MS, spreadMs),
                     session -> {
-                        if (isShutOut(session, serial)) {
+                        if (cannotMigrate(session, serial)) {
                             session.endWhenIdle();
                         }
                     });
@@ -332,18 +332,18 @@ public final class ProxyEngine {
                     session -> {
                         boolean outdated =
                                 session.number() >= 0
-                                        && session.entrance().session().proxies().serial()
+                                        && session.entryPoint().session().proxies().serial()
                                                 == serial;
-                        if (outdated || isShutOut(session, serial)) {
-                            session.cut();
+                        if (outdated || cannotMigrate(session, serial)) {
+                            session.terminate();
                         }
                     });
         }
     }
 
     /** Returns whether the session cannot migrate beyond the configuration with this serial number. */
-    private static boolean isShutOut(LiveSession session, long serial) {
-        Entrance last = session.entrance().newest();
+    private static boolean cannotMigrate(LiveSession session, long serial) {
+        EntryPoint last = session.entryPoint().newest();
         return last.isClosed() && last.session().proxies().serial() == serial;
     }
 
@@ -356,15 +356,15 @@ public final class ProxyEngine {
     }
 
     /** Aborts sessions that have outlived too many reloads (manual 3.1 "mworker-max-reloads"). */
-    private void cutOutdated(long firstNew) {
+    private void abortOutdated(long firstNew) {
         long oldestKept =
-                reloadMarks.reloaded(
+                reloadMarks.recordReload(
                         firstNew, proxies().config().global().process().lifecycle().maxReloads());
         if (oldestKept > 0) {
             eachSession(
                     session -> {
                         if (session.number() >= 0 && session.number() < oldestKept) {
-                            session.cut();
+                            session.terminate();
                         }
                     });
         }
@@ -375,8 +375,8 @@ public final class ProxyEngine {
         List<HttpAction.SetVariable> variables =
                 generation.proxies().config().global().processVariables();
         if (!variables.isEmpty()) {
-            StreamWorld world = generation.contexts().getFirst().world();
-            HttpRules.setVariables(variables, new Stream(world, new HttpHead(), new HttpHead()));
+            StreamEnvironment environment = generation.contexts().getFirst().environment();
+            HttpRules.setVariables(variables, new Stream(environment, new HttpHead(), new HttpHead()));
         }
     }
 
@@ -389,27 +389,27 @@ public final class ProxyEngine {
                                 HttpRules.setVariables(
                                         List.of(variable),
                                         new Stream(
-                                                context.world(), new HttpHead(), new HttpHead())));
+                                                context.environment(), new HttpHead(), new HttpHead())));
     }
 
-    private void closeAllBut(Set<ListenKey> wanted, Generation old) {
+    private void closeAllBut(Set<ListenKey> required, Generation old) {
         listeners
                 .entrySet()
                 .removeIf(
                         entry -> {
-                            boolean gone = !wanted.contains(entry.getKey());
+                            boolean gone = !required.contains(entry.getKey());
                             if (gone) {
-                                closeDoor(old, entry.getKey());
+                                closeAdmission(old, entry.getKey());
                                 entry.getValue().close();
                             }
                             return gone;
                         });
     }
 
-    private static void closeDoor(Generation generation, ListenKey key) {
-        FrontendDoor door = generation.doors().get(key);
-        if (door != null) {
-            door.close();
+    private static void closeAdmission(Generation generation, ListenKey key) {
+        FrontendAdmission admission = generation.admissions().get(key);
+        if (admission != null) {
+            admission.close();
         }
     }
 
@@ -427,8 +427,8 @@ public final class ProxyEngine {
         }
         draining = true;
         closeListeners();
-        endKeptConnections();
-        processDoor.all().whenEmpty(() -> Thread.ofVirtual().start(this::stop));
+        closeKeepAliveConnections();
+        processAdmission.slots().whenEmpty(() -> Thread.ofVirtual().start(this::stop));
         if (hardStopAfterMs > 0) {
             ScheduledFuture<?> _ =
                     loops.all()
@@ -447,7 +447,7 @@ public final class ProxyEngine {
     }
 
     /** Closes keep-alive connections (manual 3.1 "close-spread-time"). */
-    private void endKeptConnections() {
+    private void closeKeepAliveConnections() {
         long spreadMs = proxies().config().global().process().lifecycle().closeSpreadMs();
         if (spreadMs == 0) {
             closing = true;
@@ -476,9 +476,9 @@ public final class ProxyEngine {
         }
         draining = true;
         closeListeners();
-        always.forEach(Listener::close);
+        permanentListeners.forEach(Listener::close);
         for (SessionContext context : current.contexts()) {
-            context.loop().run(() -> LiveSessions.of(context).forEach(LiveSession::cut));
+            context.loop().run(() -> LiveSessions.of(context).forEach(LiveSession::terminate));
         }
         closeIdleServers(current);
         loops.stop();
@@ -527,7 +527,7 @@ public final class ProxyEngine {
             ListenKey key = ListenKey.of(bind);
             Listener listener = listeners.remove(key);
             if (listener != null) {
-                closeDoor(current, key);
+                closeAdmission(current, key);
                 listener.close();
             }
         }
@@ -561,7 +561,7 @@ public final class ProxyEngine {
         RunningProxies proxies =
                 new RunningProxies(
                         config,
-                        ProcessDoor.maxConn(config.global()),
+                        ProcessAdmission.maxConn(config.global()),
                         options.clock(),
                         loops.all().size(),
                         plan.tls());
@@ -576,11 +576,11 @@ public final class ProxyEngine {
             ProgramFacts facts =
                     new ProgramFacts(
                             config, loops.all().size(), loop.index(), () -> stopping || draining);
-            LoopWorld world = new LoopWorld(loop, process, proxies, facts);
+            LoopEnvironment environment = new LoopEnvironment(loop, process, proxies, facts);
             contexts.add(
                     new SessionContext(
                             loop,
-                            world,
+                            environment,
                             proxies,
                             plan.tls(),
                             connections,
@@ -588,8 +588,8 @@ public final class ProxyEngine {
                             loopLocals.get(loop.index()),
                             () -> closing));
         }
-        Map<ListenKey, FrontendDoor> doors = doors(proxies, contexts);
-        return new Generation(proxies, contexts, doors, services(plan, doors.keySet()));
+        Map<ListenKey, FrontendAdmission> admissions = admissions(proxies, contexts);
+        return new Generation(proxies, contexts, admissions, services(plan, admissions.keySet()));
     }
 
     private static Map<ListenKey, Service> services(Plan plan, Set<ListenKey> taken)
@@ -607,20 +607,20 @@ public final class ProxyEngine {
         return services;
     }
 
-    private Map<ListenKey, FrontendDoor> doors(
+    private Map<ListenKey, FrontendAdmission> admissions(
             RunningProxies proxies, List<SessionContext> contexts) {
-        Map<ListenKey, FrontendDoor> doors = new LinkedHashMap<>();
+        Map<ListenKey, FrontendAdmission> admissions = new LinkedHashMap<>();
         for (FrontendRuntime frontend : proxies.frontends()) {
             if (frontend.config().disabled()) {
                 continue;
             }
             for (ListenerRuntime listener : frontend.listeners()) {
-                FrontendDoor door =
-                        new FrontendDoor(processDoor, listener, contexts, this::resumeAccepting);
-                doors.put(ListenKey.of(listener.bind()), door);
+                FrontendAdmission admission =
+                        new FrontendAdmission(processAdmission, listener, contexts, this::resumeAccepting);
+                admissions.put(ListenKey.of(listener.bind()), admission);
             }
         }
-        return doors;
+        return admissions;
     }
 
     /** Opens the listeners that are not open yet and publishes unix socket paths. None accepts connections yet. */
@@ -642,7 +642,7 @@ public final class ProxyEngine {
             return opened;
         } finally {
             if (!done) {
-                opened.values().forEach(Listener::giveUp);
+                opened.values().forEach(Listener::rollBack);
             }
         }
     }
@@ -661,8 +661,8 @@ public final class ProxyEngine {
     }
 
     private void tlsOpened(Channel toServer) {
-        processDoor.tlsOpened();
-        var _ = toServer.closeFuture().addListener(_ -> processDoor.tlsClosed());
+        processAdmission.tlsOpened();
+        var _ = toServer.closeFuture().addListener(_ -> processAdmission.tlsClosed());
     }
 
     private void resumeAccepting() {

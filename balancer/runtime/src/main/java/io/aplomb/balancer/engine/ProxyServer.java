@@ -37,10 +37,10 @@ public final class ProxyServer {
     private final ScheduledExecutorService housekeeping =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("housekeeping").factory());
-    private final ScheduledFuture<?> ticking;
+    private final ScheduledFuture<?> tickTask;
     private HealthChecks checks;
     private ProxyConfig config;
-    private boolean ending;
+    private boolean shuttingDown;
     private @Nullable ScheduledFuture<?> grace;
 
     private ProxyServer(
@@ -54,7 +54,7 @@ public final class ProxyServer {
         this.services = services;
         this.engine = engine;
         this.checks = checks;
-        this.ticking = housekeeping.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
+        this.tickTask = housekeeping.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Loads certificates, binds every address, and starts health checks and service. @throws ServerStartException if a certificate or address is unavailable; nothing is left running */
@@ -69,7 +69,7 @@ public final class ProxyServer {
             throws ServerStartException {
         long nowMs = clock.monotonicNs() / NS_PER_MS;
         SavedStates saved = SavedStates.read(config, List.of(), nowMs);
-        HostNames names = HostNames.resolve(config, null, saved);
+        InitialAddresses names = InitialAddresses.resolve(config, null, saved);
         LoadedTlsContexts tls = tlsOf(config);
         ServerServices services = new ServerServices(config, options, clock);
         services.use(services.tablesFor(config));
@@ -88,11 +88,11 @@ public final class ProxyServer {
             HealthChecks checks = services.startChecks(config, tls);
             services.watchNames();
             services.joinPeers(config, tls);
-            engine.begin();
+            engine.startAccepting();
             return new ProxyServer(config, clock, services, engine, checks);
         } catch (BindFailure failure) {
             services.close();
-            throw refused(failure);
+            throw startException(failure);
         }
     }
 
@@ -105,9 +105,9 @@ public final class ProxyServer {
     public void listenForMaster(StatsSocket socket, MasterControl control)
             throws ServerStartException {
         try {
-            engine.listenAlways(services.master(socket, control));
+            engine.listenPermanently(services.master(socket, control));
         } catch (BindFailure failure) {
-            throw refused(failure);
+            throw startException(failure);
         }
     }
 
@@ -136,11 +136,11 @@ public final class ProxyServer {
     /** Reloads in a process that lacks the privileges to bind some addresses. @param binder supplies sockets for new bind lines; this process binds any that it omits */
     public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
             throws ServerStartException {
-        if (ending) {
+        if (shuttingDown) {
             throw new ServerStartException(null, "the process is shutting down");
         }
         SavedStates saved = SavedStates.read(next, engine.proxies().backends(), services.nowMs());
-        HostNames names = HostNames.resolve(next, engine.proxies(), saved);
+        InitialAddresses names = InitialAddresses.resolve(next, engine.proxies(), saved);
         LoadedTlsContexts tls = tlsOf(next);
         Map<String, StickTable> tables = services.tablesFor(next);
         ProxyEngine.Plan plan = new ProxyEngine.Plan(next, tls, services.listeners(next, tls));
@@ -157,24 +157,24 @@ public final class ProxyServer {
                         services.useCertificates(next, tls);
                     });
         } catch (BindFailure failure) {
-            services.intake().giveUp();
-            throw refused(failure);
+            services.intake().abort();
+            throw startException(failure);
         }
         config = next;
-        HealthChecks former = checks;
+        HealthChecks previous = checks;
         checks = services.startChecks(next, tls);
         services.watchNames();
         services.joinPeers(next, tls);
-        former.close();
-        services.logAs(next);
+        previous.close();
+        services.configureLogging(next);
     }
 
     /** Stops accepting after {@code grace}, and stops when the last connection ends. Returns immediately. */
     public synchronized void drain() {
-        if (ending) {
+        if (shuttingDown) {
             return;
         }
-        ending = true;
+        shuttingDown = true;
         long graceMs = config.global().process().lifecycle().graceMs();
         if (graceMs == 0) {
             drainNow();
@@ -198,7 +198,7 @@ public final class ProxyServer {
         if (grace != null) {
             grace.cancel(false);
         }
-        ending = true;
+        shuttingDown = true;
         services.stopping();
         checks.close();
         engine.stop();
@@ -208,7 +208,7 @@ public final class ProxyServer {
     /** Waits for the engine to stop, then releases the remaining resources. */
     public void awaitEnd() throws InterruptedException {
         engine.awaitEnd();
-        ticking.cancel(false);
+        tickTask.cancel(false);
         housekeeping.shutdown();
         checks.close();
         services.close();
@@ -217,7 +217,7 @@ public final class ProxyServer {
     private void tick() {
         RunningProxies proxies = engine.proxies();
         proxies.tick(clock.monotonicNs() / NS_PER_MS);
-        services.lookAtRequests(proxies);
+        services.pollRequests(proxies);
     }
 
     /** Loads all TLS files without starting anything. @throws ServerStartException for the first file that cannot be used */
@@ -233,7 +233,7 @@ public final class ProxyServer {
         }
     }
 
-    private static ServerStartException refused(BindFailure failure) {
+    private static ServerStartException startException(BindFailure failure) {
         return new ServerStartException(
                 failure.position(), String.valueOf(failure.getMessage()), failure);
     }

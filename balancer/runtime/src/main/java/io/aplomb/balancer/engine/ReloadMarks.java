@@ -9,7 +9,7 @@ final class ReloadMarks {
     private final Deque<Long> marks = new ArrayDeque<>();
 
     /** Records a reload and returns the number of the oldest session that may continue. @param maxReloads the limit, or -1 if unlimited */
-    long reloaded(long nextNumber, int maxReloads) {
+    long recordReload(long nextNumber, int maxReloads) {
         if (maxReloads < 0) {
             marks.clear();
             return 0;

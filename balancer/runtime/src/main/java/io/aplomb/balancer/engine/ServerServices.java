@@ -1,6 +1,6 @@
 package io.aplomb.balancer.engine;
 
-import io.aplomb.balancer.admin.Diagnosis;
+import io.aplomb.balancer.admin.DebugContext;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.RuntimeCommands;
 import io.aplomb.balancer.admin.RuntimeSocket;
@@ -21,18 +21,18 @@ import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.StatsSocket;
-import io.aplomb.balancer.observability.events.RequestNews;
-import io.aplomb.balancer.observability.events.ServerNews;
+import io.aplomb.balancer.observability.events.RequestEventEmitter;
+import io.aplomb.balancer.observability.events.ServerEventEmitter;
 import io.aplomb.balancer.observability.log.LogDispatcher;
 import io.aplomb.balancer.observability.log.LogIdentity;
 import io.aplomb.balancer.observability.log.LogIntake;
 import io.aplomb.balancer.observability.log.RequestLog;
 import io.aplomb.balancer.observability.stats.InfoField;
 import io.aplomb.balancer.observability.stats.MetricsService;
-import io.aplomb.balancer.observability.stats.ProcessReading;
+import io.aplomb.balancer.observability.stats.ProcessMetricsReader;
 import io.aplomb.balancer.observability.stats.ServerControl;
 import io.aplomb.balancer.observability.stats.SnapshotReader;
-import io.aplomb.balancer.observability.stats.StatsAnswer;
+import io.aplomb.balancer.observability.stats.StatsResponse;
 import io.aplomb.balancer.observability.stats.StatsService;
 import io.aplomb.balancer.observability.trace.Trace;
 import io.aplomb.balancer.observability.trace.TraceSource;
@@ -58,7 +58,7 @@ import io.aplomb.balancer.tls.acme.CertificateRenewals;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.check.HealthChecks;
 import io.aplomb.balancer.upstream.check.HealthEvents;
-import io.aplomb.balancer.upstream.dns.NameServerFigures;
+import io.aplomb.balancer.upstream.dns.NameServerMetrics;
 import io.aplomb.balancer.upstream.dns.NameWatch;
 import io.aplomb.balancer.upstream.health.HealthEffect;
 import io.aplomb.balancer.upstream.health.ServerHealth;
@@ -81,9 +81,9 @@ import org.jspecify.annotations.Nullable;
 /** Services around the engine that survive reloads: logs, stick tables and statistics. Thread-safe. */
 final class ServerServices
         implements SessionServices,
-                EngineOptions.Surroundings,
+                EngineOptions.RuleResources,
                 ServerControl,
-                ServerChanges.Surroundings,
+                ServerChanges.Context,
                 AutoCloseable {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -95,7 +95,7 @@ final class ServerServices
     private static final String DEFAULT_TAG = "haproxy";
 
     /** Shown as the release date by {@code show info}. */
-    private static final LocalDate BUILT = LocalDate.of(2026, 11, 21);
+    private static final LocalDate BUILD_DATE = LocalDate.of(2026, 11, 21);
 
     private final ServerOptions options;
     private final Clock clock;
@@ -103,15 +103,15 @@ final class ServerServices
     private final RequestLog requestLog;
     private final Traces traces = new Traces(this::debug);
     private final LogIntake intake;
-    private final Tables tables;
+    private final StickTableRegistry tables;
     private final Peers peers;
-    private final ServerNews serverNews;
-    private final RequestNews requestNews;
+    private final ServerEventEmitter serverEvents;
+    private final RequestEventEmitter requestEvents;
     private final String hostName;
     private volatile boolean stopping;
     private volatile @Nullable ProxyEngine engine;
     private volatile @Nullable HealthChecks checks;
-    private volatile @Nullable ProcessReading figures;
+    private volatile @Nullable ProcessMetricsReader processStatistics;
     private volatile @Nullable RuntimeCommands commands;
     private volatile @Nullable NameWatch names;
     private volatile @Nullable LoadedTlsContexts tls;
@@ -119,7 +119,7 @@ final class ServerServices
     private final CertificateRenewals renewals;
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
-    private final Gauge conversations = new Gauge();
+    private final Gauge runtimeConnections = new Gauge();
     private final LongAdder debugCommands = new LongAdder();
     private final AbandonedSearches abandonedSearches =
             new AbandonedSearches(this::nowMs, this::warnGlobally);
@@ -129,12 +129,12 @@ final class ServerServices
         this.clock = clock;
         this.renewals = new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()));
         this.hostName = ProgramFacts.readHostName();
-        this.serverNews = new ServerNews(options.news());
-        this.requestNews = new RequestNews(options.news());
+        this.serverEvents = new ServerEventEmitter(options.events());
+        this.requestEvents = new RequestEventEmitter(options.events());
         this.logs = new LogDispatcher(identity(config));
         this.intake = new LogIntake(logs, this::wallUs);
         this.requestLog = new RequestLog(logs);
-        this.tables = new Tables(() -> clock.monotonicNs() / NS_PER_MS);
+        this.tables = new StickTableRegistry(() -> clock.monotonicNs() / NS_PER_MS);
         this.peers =
                 new Peers(
                         options.transport(),
@@ -168,18 +168,18 @@ final class ServerServices
 
     /** Activates the rings and log forwarding of a configuration. Cannot fail. */
     void use(LogServices services, LoadedTlsContexts certificates) {
-        logs.rings().use(services.allRings(), certificates::blocking);
+        logs.rings().use(services.allRings(), certificates::forBlockingClient);
         intake.use(services.forwards());
     }
 
     /** Applies the log settings of a configuration and closes targets that are no longer used. May block. */
-    void logAs(ProxyConfig config) {
-        logs.use(identity(config), HostNames.logTargets(config));
+    void configureLogging(ProxyConfig config) {
+        logs.use(identity(config), InitialAddresses.logTargets(config));
     }
 
     /** Prepares the stick tables of a configuration. */
     Map<String, StickTable> tablesFor(ProxyConfig config) {
-        return tables.prepared(config);
+        return tables.prepare(config);
     }
 
     EngineOptions engineOptions() {
@@ -191,13 +191,13 @@ final class ServerServices
         List<ProxyEngine.Service> all = new ArrayList<>(runtimeSockets(config.global()));
         for (PeersSection section : config.peers().values()) {
             if (section.bind() != null) {
-                all.add(new ProxyEngine.Service(section.bind(), peers.door(section.name())));
+                all.add(new ProxyEngine.Service(section.bind(), peers.admission(section.name())));
             }
         }
         intake.streams(
                 config.logs().forwards(),
                 certificates,
-                (bind, door) -> all.add(new ProxyEngine.Service(bind, door)));
+                (bind, admission) -> all.add(new ProxyEngine.Service(bind, admission)));
         return all;
     }
 
@@ -210,7 +210,7 @@ final class ServerServices
     private List<ProxyEngine.Service> runtimeSockets(GlobalSettings global) {
         RuntimeSocket.Limits limits =
                 new RuntimeSocket.Limits(
-                        conversations, global.statsMaxConn(), global.statsTimeoutMs());
+                        runtimeConnections, global.statsMaxConn(), global.statsTimeoutMs());
         return global.statsSockets().stream()
                 .map(
                         socket ->
@@ -225,8 +225,8 @@ final class ServerServices
         engine = running;
         running.loops()
                 .all()
-                .forEach(loop -> loop.execute(() -> Regexes.onLimit(abandonedSearches::note)));
-        figures = figuresOf(running);
+                .forEach(loop -> loop.execute(() -> Regexes.onLimit(abandonedSearches::record)));
+        processStatistics = statisticsOf(running);
         commands = newCommands(running);
     }
 
@@ -240,23 +240,23 @@ final class ServerServices
                         running.variables(),
                         clock,
                         new Events(running),
-                        tls::checking);
+                        tls::forChecks);
         checks = started;
-        ServerChanges ofThese = new ServerChanges(running.proxies(), started, tls, this);
-        changes = ofThese;
+        ServerChanges newChanges = new ServerChanges(running.proxies(), started, tls, this);
+        changes = newChanges;
         serversFiles.forEach(ServersFileWatch::close);
-        serversFiles = ServersFileWatch.start(ofThese);
+        serversFiles = ServersFileWatch.start(newChanges);
         return started;
     }
 
     /** Activates the certificates that runtime commands, renewals and the file watcher update. */
     void useCertificates(ProxyConfig config, LoadedTlsContexts loaded) {
         tls = loaded;
-        FileWatch former = certificateFiles;
+        FileWatch previous = certificateFiles;
         renewals.use(config.acmeCertificates(), loaded);
         certificateFiles = config.global().tls().watchFiles() ? FileWatch.start(loaded) : null;
-        if (former != null) {
-            former.close();
+        if (previous != null) {
+            previous.close();
         }
     }
 
@@ -270,17 +270,17 @@ final class ServerServices
         if (stopping) {
             return;
         }
-        NameWatch former = names;
-        names = NameWatch.start(running().proxies(), this, former);
-        if (former != null) {
-            former.close();
+        NameWatch previous = names;
+        names = NameWatch.start(running().proxies(), this, previous);
+        if (previous != null) {
+            previous.close();
         }
     }
 
     @Override
     public @Nullable EndpointSpec firstAddress(Server server) throws RefusedChangeException {
         try {
-            return HostNames.firstAddress(server);
+            return InitialAddresses.firstAddress(server);
         } catch (ServerStartException unknown) {
             throw new RefusedChangeException(unknown.getMessage() + "\n", unknown);
         }
@@ -291,8 +291,8 @@ final class ServerServices
         running().closeIdle(server);
     }
 
-    private Map<String, List<NameServerFigures>> nameServers() {
-        return Check.present(names, "watched names").figures();
+    private Map<String, List<NameServerMetrics>> nameServers() {
+        return Check.present(names, "watched names").metrics();
     }
 
     /** Returns the interpreter of runtime socket commands. */
@@ -300,46 +300,46 @@ final class ServerServices
         return Check.present(commands, "runtime commands");
     }
 
-    private RuntimeCommands newCommands(ProxyEngine steered) {
+    private RuntimeCommands newCommands(ProxyEngine controlled) {
         return new RuntimeCommands(
-                new RuntimeCommands.Surroundings(
-                        steered::proxies,
+                new RuntimeCommands.Context(
+                        controlled::proxies,
                         tables::all,
                         reader(),
                         this,
                         new EngineControl(
-                                steered,
+                                controlled,
                                 (frontend, line) ->
                                         logs.log(
                                                 frontend.config().log(),
                                                 WARNING_LEVEL,
                                                 wallUs(),
                                                 line)),
-                        steered.sessions(),
+                        controlled.sessions(),
                         this::nameServers,
                         TlsCommands.on(this::tls),
                         renewals,
                         peers::show,
                         logs.rings(),
-                        new Diagnosis(
+                        new DebugContext(
                                 traces,
                                 line ->
                                         logs.log(
-                                                steered.proxies().config().global().logTargets(),
+                                                controlled.proxies().config().global().logTargets(),
                                                 INFO_LEVEL,
                                                 wallUs(),
                                                 line),
-                                () -> steered.loops().all(),
+                                () -> controlled.loops().all(),
                                 debugCommands),
                         () -> Check.present(changes, "changes of servers"),
                         options.version()));
     }
 
-    private ProcessReading figuresOf(ProxyEngine running) {
-        return new ProcessReading(
+    private ProcessMetricsReader statisticsOf(ProxyEngine running) {
+        return new ProcessMetricsReader(
                 clock,
-                new ProcessReading.Program(
-                        "Aplomb", options.version(), BUILT, hostName, running.loopCount()),
+                new ProcessMetricsReader.Program(
+                        "Aplomb", options.version(), BUILD_DATE, hostName, running.loopCount()),
                 running::proxies,
                 running.load(),
                 Map.of(
@@ -368,7 +368,7 @@ final class ServerServices
     private long failedResolutions() {
         return nameServers().values().stream()
                 .flatMap(List::stream)
-                .mapToLong(NameServerFigures::failed)
+                .mapToLong(NameServerMetrics::failed)
                 .sum();
     }
 
@@ -377,8 +377,8 @@ final class ServerServices
     }
 
     /** Emits events for the request outcomes since the last call. Called once a second. */
-    void lookAtRequests(RunningProxies proxies) {
-        requestNews.look(proxies.backends(), nowMs());
+    void pollRequests(RunningProxies proxies) {
+        requestEvents.poll(proxies.backends(), nowMs());
     }
 
     /** Logs one line about each proxy to that proxy's log targets. */
@@ -420,9 +420,9 @@ final class ServerServices
     }
 
     @Override
-    public void begun(Stream stream) {
-        requestLog.begun(stream);
-        traces.begun(stream);
+    public void responseStarted(Stream stream) {
+        requestLog.established(stream);
+        traces.established(stream);
     }
 
     @Override
@@ -459,10 +459,10 @@ final class ServerServices
     @Override
     public PreparedReply statistics(Proxy proxy, Stream stream, boolean mayKeep) {
         HttpHead request = Check.present(stream.requestHead(), "request head");
-        byte[] body = whole(stream.requestBody());
+        byte[] body = completeBytes(stream.requestBody());
         StatsService service = new StatsService(reader(), this);
-        StatsAnswer answer =
-                service.answer(
+        StatsResponse answer =
+                service.respond(
                         running().proxies(),
                         proxy,
                         new StatsService.Request(request.method(), request.pathAndQuery(), body),
@@ -471,7 +471,7 @@ final class ServerServices
     }
 
     /** Returns the complete payload, or null if part of it is missing. */
-    private static byte @Nullable [] whole(@Nullable Payload payload) {
+    private static byte @Nullable [] completeBytes(@Nullable Payload payload) {
         return payload == null
                         || !payload.complete()
                         || payload.announcedLength() > payload.length()
@@ -483,10 +483,10 @@ final class ServerServices
     public PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep) {
         HttpHead request = Check.present(stream.requestHead(), "request head");
         MetricsService service = new MetricsService(reader());
-        StatsAnswer answer =
+        StatsResponse answer =
                 stub
                         ? service.stub(running().proxies(), request.method())
-                        : service.answer(
+                        : service.respond(
                                 running().proxies(),
                                 tables.all(),
                                 request.method(),
@@ -494,7 +494,7 @@ final class ServerServices
         return reply(answer, stream, mayKeep);
     }
 
-    private static PreparedReply reply(StatsAnswer answer, Stream stream, boolean mayKeep) {
+    private static PreparedReply reply(StatsResponse answer, Stream stream, boolean mayKeep) {
         Map<String, String> fields = new LinkedHashMap<>();
         answer.fields().forEach(field -> fields.put(field.name(), field.value()));
         return Replies.service(answer.status(), fields, answer.body(), stream, mayKeep);
@@ -503,13 +503,13 @@ final class ServerServices
     @Override
     public void lookUp(
             Resolvers section, String host, boolean prefersV4, Consumer<@Nullable IpAddress> then) {
-        NameWatch asked = Check.present(names, "watched names");
-        asked.lookUp(
+        NameWatch queried = Check.present(names, "watched names");
+        queried.lookUp(
                 section,
                 host,
                 prefersV4,
                 address -> {
-                    if (address == null && names != asked) {
+                    if (address == null && names != queried) {
                         // A reload cancelled the query.
                         lookUp(section, host, prefersV4, then);
                     } else {
@@ -519,7 +519,7 @@ final class ServerServices
     }
 
     SnapshotReader reader() {
-        return new SnapshotReader(clock, Check.present(figures, "process statistics"));
+        return new SnapshotReader(clock, Check.present(processStatistics, "process statistics"));
     }
 
     private ProxyEngine running() {
@@ -578,8 +578,8 @@ final class ServerServices
         }
 
         @Override
-        public void look(ServerRuntime server) {
-            serverNews.look(server);
+        public void serverUpdated(ServerRuntime server) {
+            serverEvents.update(server);
             if (server.inMaintenance()) {
                 running.closeIdle(server);
             }

@@ -31,7 +31,7 @@ final class ClientSocket implements AcceptedSocket {
     private final Channel channel;
 
     /** The original destination, looked up lazily because that takes a system call. */
-    private @Nullable Destination wanted;
+    private @Nullable Destination cachedDestination;
 
     ClientSocket(Channel channel) {
         this.channel = channel;
@@ -49,32 +49,32 @@ final class ClientSocket implements AcceptedSocket {
 
     @Override
     public @Nullable IpAddress destination() {
-        Destination known = wanted();
+        Destination known = originalDestination();
         return known == null ? null : known.address();
     }
 
     @Override
     public int destinationPort() {
-        Destination known = wanted();
+        Destination known = originalDestination();
         return known == null ? 0 : known.port();
     }
 
-    private @Nullable Destination wanted() {
-        IpAddress own = wanted == null ? address() : null;
+    private @Nullable Destination originalDestination() {
+        IpAddress own = cachedDestination == null ? address() : null;
         if (own != null) {
             Destination original =
                     channel instanceof EpollSocketChannel socket && socket.isOpen()
                             ? Redirections.original(socket.fd().intValue(), own.v6())
                             : null;
-            wanted = original == null ? new Destination(own, port()) : original;
+            cachedDestination = original == null ? new Destination(own, port()) : original;
         }
-        return wanted;
+        return cachedDestination;
     }
 
     @Override
     public boolean isLocal(IpAddress address) {
         // The socket may be in another network namespace, whose interfaces are not listed.
-        return (address.equals(address()) && !mayBeForeign()) || MachineAddresses.contain(address);
+        return (address.equals(address()) && !mayBeForeign()) || MachineAddresses.contains(address);
     }
 
     private boolean mayBeForeign() {

@@ -25,16 +25,16 @@ public enum HandshakeError {
     TLS_FAILED(TlsFailure.HANDSHAKE);
 
     private final int code;
-    private final boolean silence;
+    private final boolean noData;
     private final String text;
 
     HandshakeError(TlsFailure failure) {
         this(failure.code(), failure == TlsFailure.CLOSED, failure.text());
     }
 
-    HandshakeError(int code, boolean silence, String text) {
+    HandshakeError(int code, boolean noData, String text) {
         this.code = code;
-        this.silence = silence;
+        this.noData = noData;
         this.text = text;
     }
 
@@ -49,7 +49,7 @@ public enum HandshakeError {
     }
 
     /** Returns whether the client merely sent nothing, which {@code option dontlognull} does not log. */
-    public boolean isSilence() {
-        return silence;
+    public boolean isNoData() {
+        return noData;
     }
 }

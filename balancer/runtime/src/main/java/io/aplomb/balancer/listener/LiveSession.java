@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public interface LiveSession {
 
     /** Returns the entry point in the configuration that serves the connection. */
-    Entrance entrance();
+    EntryPoint entryPoint();
 
     /** Returns the number of the current session or request, or -1. */
     long number();
@@ -26,5 +26,5 @@ public interface LiveSession {
     void shutDown(ErrorKind reason);
 
     /** Closes immediately, without a response, as at process shutdown. */
-    void cut();
+    void terminate();
 }

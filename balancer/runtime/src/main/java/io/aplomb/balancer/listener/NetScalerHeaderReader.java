@@ -86,14 +86,14 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
                 null);
     }
 
-    private static void refuse(ChannelHandlerContext ctx, HandshakeError why) {
-        ctx.fireUserEventTriggered(why);
+    private static void refuse(ChannelHandlerContext ctx, HandshakeError error) {
+        ctx.fireUserEventTriggered(error);
         ChannelFuture _ = ctx.close();
     }
 
     /** Returns the error for a connection that ended before its header was complete. */
-    static HandshakeError errorAt(Arrival.Ending ending) {
-        return switch (ending) {
+    static HandshakeError errorAt(ConnectionSetup.Failure failure) {
+        return switch (failure) {
             case CLOSED -> HandshakeError.CIP_EMPTY;
             case BROKEN -> HandshakeError.CIP_ABORTED;
             case TIMEOUT -> HandshakeError.CIP_TIMEOUT;

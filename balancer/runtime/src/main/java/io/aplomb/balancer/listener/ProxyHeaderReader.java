@@ -57,7 +57,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf bytes = Input.append(input, (ByteBuf) message);
+        ByteBuf bytes = InputBuffers.append(input, (ByteBuf) message);
         input = bytes;
         switch (parse(bytes)) {
             case MORE -> {}
@@ -70,12 +70,12 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
     }
 
     /** Returns whether any part of the header has arrived. */
-    boolean hasBegun() {
+    boolean hasStarted() {
         return input != null;
     }
 
-    private Outcome invalid(HandshakeError why) {
-        error = why;
+    private Outcome invalid(HandshakeError reason) {
+        error = reason;
         return Outcome.INVALID;
     }
 
@@ -131,27 +131,27 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         }
         int length = newline + 1 - in.readerIndex();
         String line = in.toString(in.readerIndex(), length, StandardCharsets.US_ASCII);
-        String[] words = line.substring(0, length - 2).split(" ", -1);
-        if (!line.endsWith("\r\n") || words.length < 2) {
+        String[] tokens = line.substring(0, length - 2).split(" ", -1);
+        if (!line.endsWith("\r\n") || tokens.length < 2) {
             return invalid(HandshakeError.PROXY_BAD_HEADER);
         }
         in.skipBytes(length);
-        if (words[1].equals("UNKNOWN")) {
+        if (tokens[1].equals("UNKNOWN")) {
             header = ProxyHeader.local();
             return Outcome.DONE;
         }
         if (!line.startsWith("PROXY TCP4 ") && !line.startsWith("PROXY TCP6 ")) {
             return invalid(HandshakeError.PROXY_BAD_PROTOCOL);
         }
-        return words.length == 6 ? v1Addresses(words) : invalid(HandshakeError.PROXY_BAD_HEADER);
+        return tokens.length == 6 ? v1Addresses(tokens) : invalid(HandshakeError.PROXY_BAD_HEADER);
     }
 
-    private Outcome v1Addresses(String[] words) {
-        IpAddress source = IpAddress.parse(words[2]);
-        IpAddress destination = IpAddress.parse(words[3]);
-        int sourcePort = port(words[4]);
-        int destinationPort = port(words[5]);
-        boolean v4 = words[1].equals("TCP4");
+    private Outcome v1Addresses(String[] tokens) {
+        IpAddress source = IpAddress.parse(tokens[2]);
+        IpAddress destination = IpAddress.parse(tokens[3]);
+        int sourcePort = port(tokens[4]);
+        int destinationPort = port(tokens[5]);
+        boolean v4 = tokens[1].equals("TCP4");
         if (source == null
                 || destination == null
                 || source.v6() == v4

@@ -19,7 +19,7 @@ public final class RuleWait {
     private final SessionContext session;
     private final Loop loop;
     private final Stream stream;
-    private final Runnable goOn;
+    private final Runnable resume;
     private @Nullable RulePause pause;
     private final Deadline deadline =
             new Deadline() {
@@ -29,23 +29,23 @@ public final class RuleWait {
                 }
             };
 
-    /** Creates the wait. @param goOn resumes the rules where they paused */
-    public RuleWait(SessionContext session, Stream stream, Runnable goOn) {
+    /** Creates the wait. @param resume resumes the rules where they paused */
+    public RuleWait(SessionContext session, Stream stream, Runnable resume) {
         this.session = session;
         this.loop = session.loop();
         this.stream = stream;
-        this.goOn = goOn;
+        this.resume = resume;
     }
 
     /** Starts the wait that the stream's rules requested. */
-    public void begin() {
-        RulePause wanted = Check.present(stream.ruleState().pause(), "rule pause");
-        pause = wanted;
-        switch (wanted) {
+    public void start() {
+        RulePause requested = Check.present(stream.ruleState().pause(), "rule pause");
+        pause = requested;
+        switch (requested) {
             case RulePause.Time(long timeMs) -> loop.armIn(deadline, timeMs);
             case RulePause.Input(long timeMs) -> loop.armIn(deadline, timeMs);
             case RulePause.Name(NameLookup lookup, String host) -> {
-                loop.armIn(deadline, patienceMs(lookup.resolvers()));
+                loop.armIn(deadline, lookupTimeoutMs(lookup.resolvers()));
                 session.services()
                         .lookUp(
                                 lookup.resolvers(),
@@ -53,18 +53,18 @@ public final class RuleWait {
                                 lookup.prefersV4(),
                                 address ->
                                         loop.execute(
-                                                () -> found(wanted, lookup.variable(), address)));
+                                                () -> found(requested, lookup.variable(), address)));
             }
         }
     }
 
     /** Returns a time limit for querying both address families in sequence, in case a reload cancels the query. */
-    private static long patienceMs(Resolvers section) {
+    private static long lookupTimeoutMs(Resolvers section) {
         return 2 * section.retryMs() * (section.tries() + 1L);
     }
 
     /** Called when the client has sent more data. */
-    public void inputCame() {
+    public void onInput() {
         if (pause instanceof RulePause.Input) {
             end();
         }
@@ -76,8 +76,8 @@ public final class RuleWait {
     }
 
     @SuppressWarnings("ReferenceEquality") // another request may look up the same name
-    private void found(RulePause asked, String variable, @Nullable IpAddress address) {
-        if (asked != pause) {
+    private void found(RulePause query, String variable, @Nullable IpAddress address) {
+        if (query != pause) {
             return;
         }
         VariableName name = ConfiguredNames.variable(variable);
@@ -89,7 +89,7 @@ public final class RuleWait {
 
     private void end() {
         cancel();
-        goOn.run();
+        resume.run();
     }
 
     /** Cancels the wait when the request ends. */

@@ -1,9 +1,9 @@
 package io.aplomb.balancer.listener;
 
 import io.aplomb.balancer.model.GlobalSettings.Tuning;
-import io.aplomb.balancer.routing.stream.StreamWorld;
+import io.aplomb.balancer.routing.stream.StreamEnvironment;
 import io.aplomb.balancer.state.RunningProxies;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.TlsContexts;
@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 public final class SessionContext {
 
     private final Loop loop;
-    private final StreamWorld world;
+    private final StreamEnvironment environment;
     private final RunningProxies proxies;
     private final TlsContexts tls;
     private final Connections connections;
@@ -31,7 +31,7 @@ public final class SessionContext {
 
     public SessionContext(
             Loop loop,
-            StreamWorld world,
+            StreamEnvironment environment,
             RunningProxies proxies,
             TlsContexts tls,
             Connections connections,
@@ -41,7 +41,7 @@ public final class SessionContext {
         this.stopping = stopping;
         this.loop = loop;
         this.locals = locals;
-        this.world = world;
+        this.environment = environment;
         this.proxies = proxies;
         this.tls = tls;
         this.connections = connections;
@@ -61,8 +61,8 @@ public final class SessionContext {
         return loop;
     }
 
-    public StreamWorld world() {
-        return world;
+    public StreamEnvironment environment() {
+        return environment;
     }
 
     public RunningProxies proxies() {
@@ -86,8 +86,8 @@ public final class SessionContext {
     }
 
     /** Returns a per-loop object shared by all sessions and configurations, such as a connection pool. Creates it on first use. */
-    public <T> T local(Class<T> type, Function<Loop, T> maker) {
-        return type.cast(locals.computeIfAbsent(type, _ -> maker.apply(loop)));
+    public <T> T local(Class<T> type, Function<Loop, T> factory) {
+        return type.cast(locals.computeIfAbsent(type, _ -> factory.apply(loop)));
     }
 
     /** Returns whether the process is draining, in which case responses close their connections. */
@@ -105,8 +105,8 @@ public final class SessionContext {
     }
 
     /** Creates a server selection request that uses this loop's random generator. */
-    public Wish newWish() {
-        RandomGenerator random = world::nextRandom;
-        return new Wish(new Selection(random));
+    public ServerRequest newServerRequest() {
+        RandomGenerator random = environment::nextRandom;
+        return new ServerRequest(new Selection(random));
     }
 }

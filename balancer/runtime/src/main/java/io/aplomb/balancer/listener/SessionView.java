@@ -68,19 +68,19 @@ public record SessionView(
     /** Takes a snapshot of a stream. Call on its loop. */
     public static SessionView of(
             Stream stream, Dispatch dispatch, Side clientSide, Side serverSide) {
-        ListenerRuntime listener = stream.entrance();
+        ListenerRuntime listener = stream.acceptingListener();
         return new SessionView(
-                stream.figures().requestCounter(),
+                stream.metrics().requestCounter(),
                 stream.timers().acceptWallUs(),
                 (stream.monotonicNs() - stream.timers().acceptNs()) / NS_PER_MS,
                 source(stream.client(), listener),
                 listener,
                 stream.backendRuntime(),
                 stream.serverRuntime(),
-                stream.world().loop(),
+                stream.environment().loop(),
                 dispatch.state(),
-                stream.figures().retries(),
-                dispatch.leftMs(),
+                stream.metrics().retries(),
+                dispatch.remainingMs(),
                 http(stream),
                 clientSide,
                 serverSide);
@@ -93,6 +93,6 @@ public record SessionView(
 
     private static @Nullable Http http(Stream stream) {
         HttpHead head = stream.requestHead();
-        return head == null ? null : new Http(head.method(), stream.figures().status());
+        return head == null ? null : new Http(head.method(), stream.metrics().status());
     }
 }

@@ -46,21 +46,21 @@ public final class SplicedDirection implements Splicer.Owner {
     }
 
     /** Starts splicing if the frontend or backend enables it. */
-    public void start(Entrance entrance, Channel from, Output to) {
-        always = isWritten(direction, entrance, stream);
-        if (isAsked(direction, entrance, stream)) {
-            Splicer.start(entrance.session().loop(), from, to, this);
+    public void start(EntryPoint entryPoint, Channel from, Output to) {
+        always = hasOption(direction, entryPoint, stream);
+        if (isEnabled(direction, entryPoint, stream)) {
+            Splicer.start(entryPoint.session().loop(), from, to, this);
         }
     }
 
     /** Returns whether the frontend or backend enables splicing in this direction, always or for bulk transfers. */
-    public static boolean isAsked(Splice direction, Entrance entrance, Stream stream) {
-        return isWritten(direction, entrance, stream) || isWritten(Splice.AUTO, entrance, stream);
+    public static boolean isEnabled(Splice direction, EntryPoint entryPoint, Stream stream) {
+        return hasOption(direction, entryPoint, stream) || hasOption(Splice.AUTO, entryPoint, stream);
     }
 
-    private static boolean isWritten(Splice option, Entrance entrance, Stream stream) {
+    private static boolean hasOption(Splice option, EntryPoint entryPoint, Stream stream) {
         ServerRuntime server = stream.serverRuntime();
-        return entrance.listener().bind().options().socket().splice().contains(option)
+        return entryPoint.listener().bind().options().socket().splice().contains(option)
                 || (server != null && server.config().connect().socket().splice().contains(option));
     }
 
@@ -69,8 +69,8 @@ public final class SplicedDirection implements Splicer.Owner {
         long before = seenBytes;
         seenBytes =
                 direction == Splice.REQUEST
-                        ? stream.figures().bytesFromClient()
-                        : stream.figures().bytesToClient();
+                        ? stream.metrics().bytesFromClient()
+                        : stream.metrics().bytesToClient();
         // No progress means that reading paused for the receiver, which also indicates a bulk
         // transfer.
         boolean bulk =
@@ -81,9 +81,9 @@ public final class SplicedDirection implements Splicer.Owner {
     @Override
     public void spliced(int bytes) {
         if (direction == Splice.REQUEST) {
-            stream.figures().addFromClient(bytes);
+            stream.metrics().addFromClient(bytes);
         } else {
-            stream.figures().addToClient(bytes);
+            stream.metrics().addToClient(bytes);
         }
         countHttp(direction, stream, bytes);
         progress.run();
@@ -96,7 +96,7 @@ public final class SplicedDirection implements Splicer.Owner {
             return;
         }
         boolean up = direction == Splice.REQUEST;
-        int loop = stream.world().loop();
+        int loop = stream.environment().loop();
         stream.frontendRuntime()
                 .counters()
                 .add(loop, up ? Counter.H1_SPLICED_IN : Counter.H1_SPLICED_OUT, bytes);

@@ -19,7 +19,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
     public void channelReadComplete(ChannelHandlerContext ctx) {
         TlsSessionFacts facts = TlsSessionFacts.of(ctx.channel());
         if (facts != null) {
-            facts.handshakeGoesOn();
+            facts.handshakeProgressed();
         }
         ctx.fireChannelReadComplete();
     }

@@ -32,17 +32,17 @@ public record DiskFiles(Path directory) implements NginxFiles {
 
     @Override
     public Kind kind(String path) {
-        Path place = directory.resolve(path);
-        if (StartupFiles.isDirectory(place)) {
+        Path resolved = directory.resolve(path);
+        if (StartupFiles.isDirectory(resolved)) {
             return Kind.DIRECTORY;
         }
-        return StartupFiles.isReadable(place) ? Kind.FILE : Kind.ABSENT;
+        return StartupFiles.isReadable(resolved) ? Kind.FILE : Kind.ABSENT;
     }
 
     @Override
     public Content read(String path) {
         try {
-            return new Content.Octets(Bytes.of(StartupFiles.current(directory.resolve(path))));
+            return new Content.Data(Bytes.of(StartupFiles.current(directory.resolve(path))));
         } catch (NoSuchFileException e) {
             return new Content.Unreadable("No such file or directory");
         } catch (AccessDeniedException e) {

@@ -18,21 +18,21 @@ final class Globs {
         List<Path> found = List.of(pattern.getRoot());
         for (Path name : pattern) {
             List<Path> next = new ArrayList<>();
-            found.forEach(folder -> next.addAll(inside(folder, name.toString())));
+            found.forEach(directory -> next.addAll(inside(directory, name.toString())));
             found = next;
         }
         return found.stream().filter(Files::isRegularFile).toList();
     }
 
-    private static List<Path> inside(Path folder, String name) {
+    private static List<Path> inside(Path directory, String name) {
         if (name.chars().noneMatch(c -> c == '*' || c == '?' || c == '[')) {
-            Path only = folder.resolve(name);
+            Path only = directory.resolve(name);
             return Files.exists(only) ? List.of(only) : List.of();
         }
         List<Path> found = new ArrayList<>();
         // Braces are literal in nginx but special in Java globs.
         String glob = name.replace("{", "\\{").replace("}", "\\}");
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, glob)) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
             for (Path entry : entries) {
                 if (name.startsWith(".") || !entry.getFileName().toString().startsWith(".")) {
                     found.add(entry);

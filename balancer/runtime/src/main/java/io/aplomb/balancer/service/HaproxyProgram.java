@@ -29,7 +29,7 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.host.control.Desk;
+import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Privileges;
 import io.aplomb.linux.ProcessFlags;
@@ -73,15 +73,15 @@ public final class HaproxyProgram implements ProxyProgram {
         return Optional.ofNullable(new HaproxyProgram("").load(setup, Map.of()).config);
     }
 
-    /** @param instead content to use in place of that of the given files */
-    private LoadedConfiguration load(Setup setup, Map<Path, byte[]> instead) {
+    /** @param overrides content to use in place of that of the given files */
+    private LoadedConfiguration load(Setup setup, Map<Path, byte[]> overrides) {
         List<ConfigSource> sources = new ArrayList<>();
         for (Path name : setup.files()) {
             Path reading = name;
             try {
                 for (Path file : ConfigurationFiles.current(name)) {
                     reading = file;
-                    sources.add(source(file, instead.get(file.toAbsolutePath())));
+                    sources.add(source(file, overrides.get(file.toAbsolutePath())));
                 }
             } catch (IOException e) {
                 return unloadable(setup, "%s: cannot be read: %s".formatted(reading, e));
@@ -120,9 +120,9 @@ public final class HaproxyProgram implements ProxyProgram {
                 setup, List.of(), null, List.of(new Notice(Severity.ALERT, why)));
     }
 
-    private static ConfigSource source(Path file, byte @Nullable [] given) throws IOException {
-        byte[] octets = given == null ? read(file) : given;
-        return new ConfigSource(file.toString(), new String(octets, StandardCharsets.ISO_8859_1));
+    private static ConfigSource source(Path file, byte @Nullable [] override) throws IOException {
+        byte[] content = override == null ? read(file) : override;
+        return new ConfigSource(file.toString(), new String(content, StandardCharsets.ISO_8859_1));
     }
 
     /** Reads a file. If it is not visible, so that a replacement would go unnoticed, the reload must not appear to succeed. */
@@ -166,10 +166,10 @@ public final class HaproxyProgram implements ProxyProgram {
     private static void prepareProcess(ProxyConfig config) throws StartException {
         GlobalSettings global = config.global();
         try {
-            boolean leavesRoot = Privileges.successor(identity(global.process())).isPresent();
-            Optional<String> unfit = ForeignSources.refusal(config, leavesRoot);
-            if (unfit.isPresent()) {
-                throw new StartException(unfit.get());
+            boolean dropsRoot = Privileges.targetUid(identity(global.process())).isPresent();
+            Optional<String> unsupported = UsesrcCheck.refusal(config, dropsRoot);
+            if (unsupported.isPresent()) {
+                throw new StartException(unsupported.get());
             }
         } catch (IOException unknown) {
             throw new StartException(String.valueOf(unknown.getMessage()), unknown);
@@ -186,7 +186,7 @@ public final class HaproxyProgram implements ProxyProgram {
     private static RootAccess keepRoot(Setup setup, GlobalSettings global) throws StartException {
         RootAccess root = new RootAccess();
         try {
-            Privileges.successor(identity(global.process()))
+            Privileges.targetUid(identity(global.process()))
                     .ifPresent(user -> root.keep(user, global.threads(), setup));
             return root;
         } catch (IOException unknown) {
@@ -213,7 +213,7 @@ public final class HaproxyProgram implements ProxyProgram {
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException unresolved) {
             return "localhost";
         }
     }
@@ -310,7 +310,7 @@ public final class HaproxyProgram implements ProxyProgram {
                 ProxyServer server =
                         ProxyServer.start(config, options, SystemClock.INSTANCE, inherited);
                 server.startupLogs(Notice.lines(notices));
-                events.tell(EventKind.PROCESS_STARTED, NAME, "");
+                events.emit(EventKind.PROCESS_STARTED, NAME, "");
                 return new RunningServer(
                         setup, files, config.global().process(), server, events, root);
             } catch (ServerStartException e) {
@@ -321,14 +321,14 @@ public final class HaproxyProgram implements ProxyProgram {
     }
 
     /** A running server and its configuration files. */
-    private final class RunningServer implements Running, ProxyAttendant.Files {
+    private final class RunningServer implements Running, ManagedProxy.ConfigSet {
 
         private final Setup setup;
         private final GlobalSettings.ProcessSettings process;
         private final ProxyServer server;
         private final EventJournal events;
-        private final Desk desk;
-        private final Programs programs;
+        private final ControlSocket controlSocket;
+        private final ProgramSupervisor programs;
         private final RootAccess root;
         private volatile List<String> files;
         private volatile int exitStatus;
@@ -346,8 +346,8 @@ public final class HaproxyProgram implements ProxyProgram {
             this.server = server;
             this.events = events;
             this.root = root;
-            this.programs = new Programs(setup.directory(), this::programFailed);
-            this.desk = Desk.open(setup.environment(), "proxy", new ProxyAttendant(server, this));
+            this.programs = new ProgramSupervisor(setup.directory(), this::programFailed);
+            this.controlSocket = ControlSocket.open(setup.environment(), "proxy", new ManagedProxy(server, this));
         }
 
         @Override
@@ -356,18 +356,18 @@ public final class HaproxyProgram implements ProxyProgram {
         }
 
         @Override
-        public List<Notice> settle() throws StartException {
-            List<Notice> remarks = dropPrivileges();
+        public List<Notice> finishStartup() throws StartException {
+            List<Notice> warnings = dropPrivileges();
             List<String> problems = startPrograms();
             if (!problems.isEmpty()) {
                 throw new StartException(String.join("\n", problems));
             }
-            return remarks;
+            return warnings;
         }
 
         private List<String> startPrograms() {
             ProxyConfig config = server.engine().proxies().config();
-            return programs.use(config.global().process().lifecycle(), config.environment());
+            return programs.apply(config.global().process().lifecycle(), config.environment());
         }
 
         private void programFailed(int status) {
@@ -387,14 +387,14 @@ public final class HaproxyProgram implements ProxyProgram {
 
         private List<Notice> dropPrivileges() throws StartException {
             try {
-                root.awaitPorter();
+                root.awaitStarted();
                 StartupFiles.holdOpen();
-                Optional<String> remarks = Privileges.drop(identity(process));
+                Optional<String> warnings = Privileges.drop(identity(process));
                 StartupFiles.seal();
                 if (process.limits().dumpable()) {
                     ProcessFlags.allowCoreDumps();
                 }
-                return remarks.map(remark -> new Notice(Severity.WARNING, remark)).stream()
+                return warnings.map(warning -> new Notice(Severity.WARNING, warning)).stream()
                         .toList();
             } catch (IOException refused) {
                 throw new StartException(String.valueOf(refused.getMessage()), refused);
@@ -424,9 +424,9 @@ public final class HaproxyProgram implements ProxyProgram {
             if (!next.listens()) {
                 return refused(next, ProxyRun.NO_LISTENER);
             }
-            Optional<String> unfit = ForeignSources.refusal(next.config, false);
-            if (unfit.isPresent()) {
-                return refused(next, unfit.get());
+            Optional<String> unsupported = UsesrcCheck.refusal(next.config, false);
+            if (unsupported.isPresent()) {
+                return refused(next, unsupported.get());
             }
             try {
                 server.reload(next.config, binder);
@@ -449,8 +449,8 @@ public final class HaproxyProgram implements ProxyProgram {
         }
 
         @Override
-        public Reload check(Path file, byte[] octets) {
-            LoadedConfiguration next = load(setup, Map.of(file, octets));
+        public Reload check(Path file, byte[] content) {
+            LoadedConfiguration next = load(setup, Map.of(file, content));
             return next.config == null || next.listens()
                     ? new Reload(next.config != null, next.notices())
                     : refused(next, ProxyRun.NO_LISTENER);
@@ -463,27 +463,27 @@ public final class HaproxyProgram implements ProxyProgram {
         }
 
         @Override
-        public void accept(boolean wanted) {
+        public void accept(boolean enabled) {
             for (Proxy proxy : server.engine().proxies().config().proxies()) {
                 if (proxy.frontend() != null) {
                     var _ =
                             server.command(
-                                    (wanted ? "enable" : "disable") + " frontend " + proxy.name());
+                                    (enabled ? "enable" : "disable") + " frontend " + proxy.name());
                 }
             }
         }
 
         @Override
         public void drain() {
-            events.tell(EventKind.PROCESS_STOPPED, NAME, "");
+            events.emit(EventKind.PROCESS_STOPPED, NAME, "");
             programs.drain();
             server.drain();
         }
 
         @Override
         public void stop() {
-            events.tell(EventKind.PROCESS_STOPPED, NAME, "");
-            desk.close();
+            events.emit(EventKind.PROCESS_STOPPED, NAME, "");
+            controlSocket.close();
             programs.stop();
             server.stop();
         }
@@ -492,7 +492,7 @@ public final class HaproxyProgram implements ProxyProgram {
         public void awaitEnd() throws InterruptedException {
             server.awaitEnd();
             programs.stop();
-            desk.close();
+            controlSocket.close();
             events.close();
         }
     }

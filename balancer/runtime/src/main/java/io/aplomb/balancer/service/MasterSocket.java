@@ -52,7 +52,7 @@ final class MasterSocket {
         for (String bind : setup.masterSockets()) {
             try {
                 addresses.add(read(bind).address());
-            } catch (StartException wrong) {
+            } catch (StartException invalid) {
                 // Reported when the socket is opened.
             }
         }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.service;
 
 import io.aplomb.api.platform.Action;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.balancer.engine.ProxyServer;
 import java.util.List;
 import java.util.Optional;
@@ -11,19 +11,19 @@ import java.util.regex.Pattern;
 record MembershipActions(ProxyServer server) {
 
     /** Excludes the characters that separate arguments or commands in the runtime API. */
-    private static final Pattern WORD = Pattern.compile("[!-~&&[^;\\\\]]+");
+    private static final Pattern SAFE_ARGUMENT = Pattern.compile("[!-~&&[^;\\\\]]+");
 
     /** Executes the action. Returns empty if this load balancer does not have the backend. */
-    Optional<Outcome> act(Action.Membership change) {
+    Optional<ActionOutcome> act(Action.Membership change) {
         String backend = change.backend();
         if (change.verb() != Action.MembershipVerb.ADD_BACKEND
                 && server.engine().proxies().backend(backend) == null) {
             return Optional.empty();
         }
-        if (!WORD.matcher(backend).matches()
-                || !change.arguments().stream().allMatch(WORD.asMatchPredicate())) {
+        if (!SAFE_ARGUMENT.matcher(backend).matches()
+                || !change.arguments().stream().allMatch(SAFE_ARGUMENT.asMatchPredicate())) {
             return Optional.of(
-                    new Outcome(false, "arguments must be ASCII without spaces, ';' and '\\'"));
+                    new ActionOutcome(false, "arguments must be ASCII without spaces, ';' and '\\'"));
         }
         String rest = String.join(" ", change.arguments());
         return Optional.of(
@@ -41,24 +41,24 @@ record MembershipActions(ProxyServer server) {
                 });
     }
 
-    private Outcome addServer(String backend, List<String> words) {
-        Outcome outcome =
+    private ActionOutcome addServer(String backend, List<String> arguments) {
+        ActionOutcome outcome =
                 run(
-                        "add server " + backend + "/" + String.join(" ", words),
+                        "add server " + backend + "/" + String.join(" ", arguments),
                         "New server registered.");
         if (outcome.done()) {
-            String name = backend + "/" + words.getFirst();
+            String name = backend + "/" + arguments.getFirst();
             // Each command fails harmlessly if the server has no such check.
             String _ = server.command("enable health " + name + "; enable agent " + name);
-            if (!words.subList(1, words.size()).contains("disabled")) {
+            if (!arguments.subList(1, arguments.size()).contains("disabled")) {
                 String _ = server.command("enable server " + name);
             }
         }
         return outcome;
     }
 
-    private Outcome run(String command, String success) {
-        String answer = server.command(command);
-        return new Outcome(answer.equals(success), answer);
+    private ActionOutcome run(String command, String success) {
+        String reply = server.command(command);
+        return new ActionOutcome(reply.equals(success), reply);
     }
 }

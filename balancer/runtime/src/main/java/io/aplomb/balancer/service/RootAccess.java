@@ -5,8 +5,8 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
 import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
-import io.aplomb.balancer.service.privsep.Porter;
-import io.aplomb.balancer.tls.Renewal;
+import io.aplomb.balancer.service.privsep.PrivilegedClient;
+import io.aplomb.balancer.tls.PrivilegedFileRefresh;
 import io.aplomb.balancer.transport.InheritedSockets;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,18 +16,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The root access that remains for reloads after privileges are dropped: a {@link Porter}, or none. */
+/** The root access that remains for reloads after privileges are dropped: a {@link PrivilegedClient}, or none. */
 final class RootAccess {
 
     private volatile CompletableFuture<Void> starting = CompletableFuture.completedFuture(null);
-    private volatile @Nullable Porter porter;
+    private volatile @Nullable PrivilegedClient client;
 
     /** Why the privileged process could not be started. Reported when a reload needs it, not at every startup. */
-    private volatile @Nullable String lack;
+    private volatile @Nullable String startFailure;
 
     /** A reload that obtains the sockets of new bind lines from the given function. */
     interface Attempt {
-        Reload with(Function<List<Bind>, InheritedSockets> binder);
+        Reload run(Function<List<Bind>, InheritedSockets> binder);
     }
 
     /** Starts the privileged process for a proxy that will switch to the given user. Runs in the background, so that startup does not wait for system calls to be linked. */
@@ -40,50 +40,50 @@ final class RootAccess {
     }
 
     /** Waits until the privileged process has started. Must be called before dropping root. */
-    void awaitPorter() {
+    void awaitStarted() {
         starting.join();
     }
 
     private void start(int user, int loops, Setup setup) {
         try {
-            Porter started = PorterMain.start(user, loops, setup);
-            Renewal.from(started);
-            porter = started;
+            PrivilegedClient started = PrivilegedMain.start(user, loops, setup);
+            PrivilegedFileRefresh.useSource(started);
+            client = started;
         } catch (IOException refused) {
             String why = "no privileged process is available for reloads: " + refused.getMessage();
-            Renewal.from(
+            PrivilegedFileRefresh.useSource(
                     () -> {
                         throw new IOException(why, refused);
                     });
-            lack = why;
+            startFailure = why;
         }
     }
 
     /** Runs the reload and adds warnings about privileged operations that failed. */
     Reload reload(Attempt attempt) {
-        Renewal renewal = new Renewal();
+        PrivilegedFileRefresh renewal = new PrivilegedFileRefresh();
         List<String> unbound = new ArrayList<>();
-        Reload result = renewal.call(() -> attempt.with(binds -> sockets(binds, unbound::add)));
-        List<String> remarks = new ArrayList<>(renewal.remarks());
+        Reload result = renewal.call(() -> attempt.run(binds -> sockets(binds, unbound::add)));
+        List<String> warnings = new ArrayList<>(renewal.warnings());
         if (result.applied()) {
-            renewal.settle();
+            renewal.discardUnused();
         } else {
             // Report these only on failure; after a success, the unprivileged user was able to
             // bind them.
-            remarks.addAll(unbound);
+            warnings.addAll(unbound);
         }
         List<Notice> notices = new ArrayList<>(result.notices());
-        remarks.stream().distinct().forEach(why -> notices.add(new Notice(Severity.WARNING, why)));
+        warnings.stream().distinct().forEach(why -> notices.add(new Notice(Severity.WARNING, why)));
         return new Reload(result.applied(), notices);
     }
 
-    private InheritedSockets sockets(List<Bind> binds, Consumer<String> remarks) {
-        Porter present = porter;
+    private InheritedSockets sockets(List<Bind> binds, Consumer<String> warnings) {
+        PrivilegedClient present = client;
         if (present != null) {
-            return present.sockets(binds, remarks);
+            return present.sockets(binds, warnings);
         }
-        if (lack != null && !binds.isEmpty()) {
-            remarks.accept(lack);
+        if (startFailure != null && !binds.isEmpty()) {
+            warnings.accept(startFailure);
         }
         return InheritedSockets.none();
     }

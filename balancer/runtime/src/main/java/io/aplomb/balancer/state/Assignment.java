@@ -37,8 +37,8 @@ public final class Assignment {
         set(Outcome.ASSIGNED, chosen, null);
     }
 
-    void queued(Ticket place) {
-        set(Outcome.QUEUED, null, place);
+    void queued(Ticket queueTicket) {
+        set(Outcome.QUEUED, null, queueTicket);
     }
 
     void queueFull(ServerRuntime chosen) {
@@ -49,9 +49,9 @@ public final class Assignment {
         set(Outcome.NO_SERVER, null, null);
     }
 
-    private void set(Outcome result, @Nullable ServerRuntime chosen, @Nullable Ticket place) {
+    private void set(Outcome result, @Nullable ServerRuntime chosen, @Nullable Ticket queueTicket) {
         outcome = result;
         server = chosen;
-        ticket = place;
+        ticket = queueTicket;
     }
 }

@@ -6,7 +6,7 @@ import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.transport.TlsContexts;
-import io.aplomb.balancer.upstream.health.FarmCounts;
+import io.aplomb.balancer.upstream.health.BackendCounts;
 import io.aplomb.balancer.upstream.health.HealthEffect;
 import io.aplomb.balancer.upstream.health.LiveFailures;
 import io.aplomb.balancer.upstream.health.ServerHealth;
@@ -50,7 +50,7 @@ public final class BackendRuntime implements ProxyFacts {
     private final Outages outages;
 
     /** Predecessors that still hold queued requests which cannot follow a reload. All generations share this set and the server slots. */
-    private volatile Set<BackendRuntime> formerWithWaiters = new CopyOnWriteArraySet<>();
+    private volatile Set<BackendRuntime> predecessorsWithWaiters = new CopyOnWriteArraySet<>();
 
     /** Time at which the next suspended server may be tried. */
     private long wakeMs = Long.MAX_VALUE;
@@ -160,12 +160,12 @@ public final class BackendRuntime implements ProxyFacts {
     void retire() {
         retired = true;
         if (successor() != null) {
-            sendWaitersBack();
+            redispatchWaiters();
         }
     }
 
     /** Returns whether this backend has a server address that the other lacks. */
-    public boolean reachesBeyond(BackendRuntime other) {
+    public boolean hasAddressNotIn(BackendRuntime other) {
         Set<EndpointSpec> known =
                 other.servers.stream()
                         .map(server -> server.config().endpoint())
@@ -179,8 +179,8 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Redispatches all queued requests in queue order. */
-    public void sendWaitersBack() {
-        List<Leaving> sentBack = new ArrayList<>();
+    public void redispatchWaiters() {
+        List<Dequeued> sentBack = new ArrayList<>();
         lock.lock();
         try {
             servers.forEach(server -> drainQueue(server, _ -> true, sentBack));
@@ -188,7 +188,7 @@ public final class BackendRuntime implements ProxyFacts {
         } finally {
             lock.unlock();
         }
-        sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
+        sentBack.forEach(each -> each.ticket().waiter().redispatch(each.position()));
     }
 
     public DynamicCookies dynamicCookies() {
@@ -308,7 +308,7 @@ public final class BackendRuntime implements ProxyFacts {
             refresh();
             outages.continueFrom(previous.outages, rotation.size() > 0, nowMs());
             if (sameProtocol) {
-                formerWithWaiters = previous.formerWithWaiters;
+                predecessorsWithWaiters = previous.predecessorsWithWaiters;
                 lineage = previous.lineage;
                 lineage.passTo(this);
             }
@@ -318,11 +318,11 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Selects a server and takes one of its slots, or queues the request, and stores the outcome in {@code result}. After {@link Assignment.Outcome#QUEUED}, the waiter is called later unless it is cancelled. */
-    public void assign(Wish wish, Waiter waiter, Assignment result) {
+    public void assign(ServerRequest request, Waiter waiter, Assignment result) {
         lock.lock();
         try {
             wakeServers();
-            choose(wish, waiter, result);
+            choose(request, waiter, result);
         } finally {
             lock.unlock();
         }
@@ -333,40 +333,40 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    private void choose(Wish wish, Waiter waiter, Assignment result) {
-        ServerRuntime preferred = wish.preferred();
-        if (preferred != null && (preferred.takesItsOwn() || wish.evenIfDown())) {
-            take(preferred, wish, waiter, result);
+    private void choose(ServerRequest request, Waiter waiter, Assignment result) {
+        ServerRuntime preferred = request.preferred();
+        if (preferred != null && (preferred.acceptsPersistentClients() || request.evenIfDown())) {
+            take(preferred, request, waiter, result);
             return;
         }
         // While requests are queued, all servers are full, and a selection would only use up their
         // turns.
         boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
-        ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
+        ServerRuntime chosen = allFull ? null : rotation.pick(request.selection());
         if (chosen != null) {
-            take(chosen, wish, waiter, result);
-        } else if (rotation.size() == 0 && !wish.waitsForServers()) {
+            take(chosen, request, waiter, result);
+        } else if (rotation.size() == 0 && !request.waitsForServers()) {
             result.noServer();
         } else {
-            result.queued(enqueue(queue, null, wish, waiter));
+            result.queued(enqueue(queue, null, request, waiter));
         }
     }
 
-    private void take(ServerRuntime server, Wish wish, Waiter waiter, Assignment result) {
+    private void take(ServerRuntime server, ServerRequest request, Waiter waiter, Assignment result) {
         if (server.queued() == 0 && server.sessions().tryIncrement(server.dynamicMaxConn())) {
             server.usedAt(nowMs());
             lastSessionMs = server.lastSessionMs();
             LiveFailures failures = server.failures();
             if (failures != null) {
                 failures.chosen(nowMs());
-                settle(server, failures);
+                updateSuspension(server, failures);
             }
             result.assigned(server);
             return;
         }
         int maxQueue = server.config().maxQueue();
         if (maxQueue == 0 || server.queue().size() < maxQueue) {
-            result.queued(enqueue(server.queue(), server, wish, waiter));
+            result.queued(enqueue(server.queue(), server, request, waiter));
         } else {
             result.queueFull(server);
         }
@@ -378,7 +378,7 @@ public final class BackendRuntime implements ProxyFacts {
         try {
             LiveFailures failures = Check.present(server.failures(), "failures");
             failures.succeeded();
-            settle(server, failures);
+            updateSuspension(server, failures);
         } finally {
             lock.unlock();
         }
@@ -390,20 +390,20 @@ public final class BackendRuntime implements ProxyFacts {
         try {
             LiveFailures failures = Check.present(server.failures(), "failures");
             failures.failed(nowMs());
-            settle(server, failures);
+            updateSuspension(server, failures);
         } finally {
             lock.unlock();
         }
     }
 
     /** Updates the balancer when a server's suspension starts or ends. */
-    private void settle(ServerRuntime server, LiveFailures failures) {
-        boolean resting = failures.resting(nowMs());
-        if (resting) {
-            wakeMs = Math.min(wakeMs, failures.restsUntilMs());
+    private void updateSuspension(ServerRuntime server, LiveFailures failures) {
+        boolean suspended = failures.isSuspended(nowMs());
+        if (suspended) {
+            wakeMs = Math.min(wakeMs, failures.suspendedUntilMs());
         }
-        if (resting != server.isResting()) {
-            server.rest(resting);
+        if (suspended != server.isSuspended()) {
+            server.suspend(suspended);
             refresh();
         }
     }
@@ -416,23 +416,23 @@ public final class BackendRuntime implements ProxyFacts {
         for (ServerRuntime server : servers) {
             LiveFailures failures = server.failures();
             if (failures != null) {
-                settle(server, failures);
+                updateSuspension(server, failures);
             }
         }
     }
 
     private Ticket enqueue(
-            WaitQueue where, @Nullable ServerRuntime server, Wish wish, Waiter waiter) {
+            WaitQueue waitQueue, @Nullable ServerRuntime server, ServerRequest request, Waiter waiter) {
         Ticket ticket =
                 new Ticket(
                         waiter,
                         server,
-                        where.granted(),
-                        wish.priorityClass(),
-                        nowMs() + wish.priorityOffsetMs(),
+                        waitQueue.granted(),
+                        request.priorityClass(),
+                        nowMs() + request.priorityOffsetMs(),
                         sequence++,
-                        wish.isBound());
-        where.add(ticket);
+                        request.isBound());
+        waitQueue.add(ticket);
         publishQueues(server);
         return ticket;
     }
@@ -442,10 +442,10 @@ public final class BackendRuntime implements ProxyFacts {
         lock.lock();
         try {
             ServerRuntime server = ticket.server();
-            WaitQueue where = queueOf(ticket);
-            var _ = where.remove(ticket);
+            WaitQueue waitQueue = queueOf(ticket);
+            var _ = waitQueue.remove(ticket);
             publishQueues(server);
-            return where.position(ticket);
+            return waitQueue.position(ticket);
         } finally {
             lock.unlock();
         }
@@ -457,7 +457,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** A ticket removed from a queue, with its position for the logs. */
-    private record Leaving(Ticket ticket, int position) {}
+    private record Dequeued(Ticket ticket, int position) {}
 
     /** Releases a server slot and grants it to the next queued request. @return the number of sessions left on the server before that grant */
     public int release(ServerRuntime server) {
@@ -470,14 +470,14 @@ public final class BackendRuntime implements ProxyFacts {
                 lock.unlock();
             }
         }
-        if (!formerWithWaiters.isEmpty()) {
+        if (!predecessorsWithWaiters.isEmpty()) {
             // Serve predecessors first: they have few waiters, which a busy successor would
             // starve.
-            formerWithWaiters.forEach(BackendRuntime::grantFreeSlots);
+            predecessorsWithWaiters.forEach(BackendRuntime::grantFreeSlots);
         }
-        ServerRuntime heir = server.newest();
-        if (heir.backendRuntime().waiting > 0 || heir.queued() > 0) {
-            heir.backendRuntime().grantFreeSlots(heir);
+        ServerRuntime latest = server.newest();
+        if (latest.backendRuntime().waiting > 0 || latest.queued() > 0) {
+            latest.backendRuntime().grantFreeSlots(latest);
         }
         return left;
     }
@@ -494,19 +494,19 @@ public final class BackendRuntime implements ProxyFacts {
 
     /** Grants the server's free slots to queued requests. */
     private void grantFreeSlots(ServerRuntime server) {
-        List<Leaving> granted = new ArrayList<>();
+        List<Dequeued> granted = new ArrayList<>();
         lock.lock();
         try {
             collectGrants(server, granted);
         } finally {
             lock.unlock();
         }
-        for (Leaving each : granted) {
+        for (Dequeued each : granted) {
             each.ticket().waiter().granted(server, each.position());
         }
     }
 
-    private void collectGrants(ServerRuntime server, List<Leaving> granted) {
+    private void collectGrants(ServerRuntime server, List<Dequeued> granted) {
 
         while (true) {
             // Only a server in rotation may take requests from the backend queue.
@@ -521,7 +521,7 @@ public final class BackendRuntime implements ProxyFacts {
                 return;
             }
             Ticket ticket = Check.present(source.takeFirst(), "head of a non-empty queue");
-            granted.add(new Leaving(ticket, source.position(ticket)));
+            granted.add(new Dequeued(ticket, source.position(ticket)));
             source.countGrant();
             server.usedAt(nowMs());
             publishQueues(server);
@@ -541,16 +541,16 @@ public final class BackendRuntime implements ProxyFacts {
             waitingInServers = inServers;
         }
         if (totalQueued() > 0 && successor() != null) {
-            formerWithWaiters.add(this);
+            predecessorsWithWaiters.add(this);
         } else {
-            formerWithWaiters.remove(this);
+            predecessorsWithWaiters.remove(this);
         }
     }
 
     /** Applies a health event, such as a check result or a command, to a server and updates the balancer. @return the lines that the caller must log and the sessions that it must close */
     public HealthOutcome change(
             ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
-        List<Leaving> sentBack = new ArrayList<>();
+        List<Dequeued> sentBack = new ArrayList<>();
         HealthOutcome outcome;
         lock.lock();
         try {
@@ -562,14 +562,14 @@ public final class BackendRuntime implements ProxyFacts {
         } finally {
             lock.unlock();
         }
-        sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
+        sentBack.forEach(each -> each.ticket().waiter().redispatch(each.position()));
         // Check all servers, since a backup may have replaced this one.
         grantFreeSlots();
         return outcome;
     }
 
     private HealthOutcome perform(
-            ServerRuntime server, List<HealthEffect> effects, List<Leaving> sentBack) {
+            ServerRuntime server, List<HealthEffect> effects, List<Dequeued> sentBack) {
         boolean shutdown = false;
         boolean shutdownBackups = false;
         boolean changed = false;
@@ -592,30 +592,30 @@ public final class BackendRuntime implements ProxyFacts {
             }
         }
         List<HealthOutcome.Line> lines = new ArrayList<>();
-        FarmCounts counts =
-                new FarmCounts(
+        BackendCounts counts =
+                new BackendCounts(
                         Rotation.usable(servers, false).size(),
                         Rotation.usable(servers, true).size(),
                         server.sessions().current(),
                         sentBack.size(),
                         server.queue().size());
-        int behindCause = 0;
+        int afterCause = 0;
         for (HealthEffect effect : effects) {
             if (effect instanceof HealthEffect.Log log) {
-                lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailed()));
-                if (behindCause == 0 && log.ending() != HealthEffect.Ending.PLAIN) {
-                    behindCause = lines.size();
+                lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailLevel()));
+                if (afterCause == 0 && log.suffix() != HealthEffect.Suffix.PLAIN) {
+                    afterCause = lines.size();
                 }
             }
         }
         if (hadServers && rotation.size() == 0) {
             String kind = config.frontend() == null ? "backend " : "proxy ";
             lines.add(
-                    behindCause,
+                    afterCause,
                     new HealthOutcome.Line(
                             HealthEffect.Severity.EMERGENCY,
                             kind + name() + " has no server available!",
-                            HealthEffect.Mailed.NEVER));
+                            HealthEffect.MailLevel.NEVER));
         }
         return new HealthOutcome(lines, shutdown, shutdownBackups, changed);
     }
@@ -629,10 +629,10 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     /** Reads a server's health under the backend's lock. */
-    public <T> T read(ServerRuntime server, Function<ServerHealth, T> question) {
+    public <T> T read(ServerRuntime server, Function<ServerHealth, T> reader) {
         lock.lock();
         try {
-            return question.apply(server.health());
+            return reader.apply(server.health());
         } finally {
             lock.unlock();
         }
@@ -644,18 +644,18 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     private void drainQueue(
-            @Nullable ServerRuntime server, Predicate<Ticket> leaves, List<Leaving> sentBack) {
-        WaitQueue where = server == null ? queue : server.queue();
-        for (Ticket ticket : where.tickets()) {
-            if (leaves.test(ticket) && where.remove(ticket)) {
-                sentBack.add(new Leaving(ticket, where.position(ticket)));
+            @Nullable ServerRuntime server, Predicate<Ticket> leaves, List<Dequeued> sentBack) {
+        WaitQueue waitQueue = server == null ? queue : server.queue();
+        for (Ticket ticket : waitQueue.tickets()) {
+            if (leaves.test(ticket) && waitQueue.remove(ticket)) {
+                sentBack.add(new Dequeued(ticket, waitQueue.position(ticket)));
             }
         }
         publishQueues(server);
     }
 
     /** Updates the balancer after a server's hash ring positions have changed. */
-    void placeAnew() {
+    void rebuildBalancer() {
         lock.lock();
         try {
             refresh();

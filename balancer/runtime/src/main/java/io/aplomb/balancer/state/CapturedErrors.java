@@ -21,8 +21,8 @@ public final class CapturedErrors {
         public static final Party NONE = new Party("<NONE>", -1);
     }
 
-    /** A rejected message head. @param position offset of the invalid line @param octets the raw head, one byte per char */
-    public record Head(String violation, int position, String octets) {}
+    /** A rejected message head. @param position offset of the invalid line @param bytes the raw head, one byte per char */
+    public record Head(String violation, int position, String bytes) {}
 
     /** A captured error with its time and the proxies involved. @param source the client's address and port */
     public record Event(

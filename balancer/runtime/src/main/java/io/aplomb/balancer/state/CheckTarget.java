@@ -11,7 +11,7 @@ public record CheckTarget(@Nullable EndpointSpec address, int port) {
     public CheckTarget withAddress(IpAddress ip) {
         return new CheckTarget(
                 new EndpointSpec.Inet(
-                        ip, address instanceof EndpointSpec.Inet former ? former.port() : 0),
+                        ip, address instanceof EndpointSpec.Inet previous ? previous.port() : 0),
                 port);
     }
 

@@ -24,7 +24,7 @@ public final class Ejections {
         OutlierHistory history = server.feedback().outlier();
         if (!history.failed(settings, nowMs)
                 || !serves(server)
-                || !OutlierHistory.hasRoom(settings, count(Ejections::serves), current())) {
+                || !OutlierHistory.mayEject(settings, count(Ejections::serves), current())) {
             return false;
         }
         long lengthMs = history.eject(settings, nowMs);
@@ -45,9 +45,9 @@ public final class Ejections {
     }
 
     /** Restores the servers whose ejection has expired. Called before each selection. */
-    public void review(long nowMs, BackendLog log) {
+    public void restoreExpired(long nowMs, BackendLog log) {
         if (nowMs >= nextReturnMs) {
-            takeBack(nowMs, log);
+            restore(nowMs, log);
         }
     }
 
@@ -56,7 +56,7 @@ public final class Ejections {
         return count(ServerRuntime::isEjected);
     }
 
-    private synchronized void takeBack(long nowMs, BackendLog log) {
+    private synchronized void restore(long nowMs, BackendLog log) {
         long nextMs = Long.MAX_VALUE;
         for (ServerRuntime server : backend.servers()) {
             long untilMs = server.feedback().outlier().untilMs();
@@ -74,8 +74,8 @@ public final class Ejections {
         nextReturnMs = nextMs;
     }
 
-    private int count(Predicate<ServerRuntime> which) {
-        return (int) backend.servers().stream().filter(which).count();
+    private int count(Predicate<ServerRuntime> filter) {
+        return (int) backend.servers().stream().filter(filter).count();
     }
 
     /** Returns whether the server can accept new clients. */

@@ -19,20 +19,20 @@ record FailureObserver(BackendRuntime backend, ServerRuntime server, TrafficObse
     }
 
     @Override
-    public void answered(int status) {
+    public void responseReceived(int status) {
         backend.requestSucceeded(server);
-        next.answered(status);
+        next.responseReceived(status);
     }
 
     @Override
-    public void answerFailed(String cause) {
+    public void responseFailed(String cause) {
         backend.requestFailed(server);
-        next.answerFailed(cause);
+        next.responseFailed(cause);
     }
 
     @Override
-    public void triedElsewhere() {
+    public void retriedElsewhere() {
         backend.requestFailed(server);
-        next.triedElsewhere();
+        next.retriedElsewhere();
     }
 }

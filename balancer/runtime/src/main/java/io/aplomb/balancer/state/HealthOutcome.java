@@ -1,6 +1,6 @@
 package io.aplomb.balancer.state;
 
-import io.aplomb.balancer.upstream.health.HealthEffect.Mailed;
+import io.aplomb.balancer.upstream.health.HealthEffect.MailLevel;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
 import java.util.List;
 
@@ -18,5 +18,5 @@ public record HealthOutcome(
     }
 
     /** A complete log line. */
-    public record Line(Severity severity, String text, Mailed mailed) {}
+    public record Line(Severity severity, String text, MailLevel mailLevel) {}
 }

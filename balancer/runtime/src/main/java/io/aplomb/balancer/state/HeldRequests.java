@@ -1,27 +1,27 @@
 package io.aplomb.balancer.state;
 
-import io.aplomb.balancer.model.Holding;
+import io.aplomb.balancer.model.HoldLimits;
 import org.jspecify.annotations.Nullable;
 
 /** Accounting of the requests that a backend holds until a server is up ({@code option hold}). Thread-safe. */
 public final class HeldRequests {
 
-    private volatile @Nullable Holding limits;
+    private volatile @Nullable HoldLimits limits;
     private int requests;
     private long bytes;
 
     /** Creates the accounting. @param limits null if requests are not held */
-    HeldRequests(@Nullable Holding limits) {
+    HeldRequests(@Nullable HoldLimits limits) {
         this.limits = limits;
     }
 
     /** Returns the limits, or null if requests are not held. */
-    public @Nullable Holding limits() {
+    public @Nullable HoldLimits limits() {
         return limits;
     }
 
     /** Sets the limits once a backend without servers has gained one. */
-    void limits(@Nullable Holding newLimits) {
+    void limits(@Nullable HoldLimits newLimits) {
         limits = newLimits;
     }
 

@@ -14,7 +14,7 @@ public final class Lineage<T> {
     }
 
     /** Publishes a successor, which must be fully initialized because other threads see it immediately. */
-    public void passTo(T heir) {
-        newest = heir;
+    public void passTo(T successor) {
+        newest = successor;
     }
 }

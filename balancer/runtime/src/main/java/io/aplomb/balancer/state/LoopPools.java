@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Registry of the per-loop connection pools of one server. Thread-safe. */
 public final class LoopPools {
 
-    private final AtomicReferenceArray<@Nullable PoolFigures> byLoop;
+    private final AtomicReferenceArray<@Nullable PoolMetrics> byLoop;
     private final Set<Multiplexed> multiplexed = ConcurrentHashMap.newKeySet();
 
     /** An HTTP/2 or multiplexed FastCGI connection, which stays on its loop and is not pooled. */
@@ -30,12 +30,12 @@ public final class LoopPools {
     }
 
     /** Returns a loop's pool, or null until that loop has sent a request to the server. */
-    public @Nullable PoolFigures of(int loop) {
+    public @Nullable PoolMetrics of(int loop) {
         return byLoop.get(loop);
     }
 
     /** Registers a loop's pool. Called once, on that loop. */
-    public void enter(int loop, PoolFigures pool) {
+    public void register(int loop, PoolMetrics pool) {
         byLoop.set(loop, pool);
     }
 
@@ -46,23 +46,23 @@ public final class LoopPools {
 
     /** Returns the number of idle connections that HAProxy calls safe. */
     public int proven() {
-        return each(PoolFigures::proven).sum() + multiplexed.size();
+        return each(PoolMetrics::proven).sum() + multiplexed.size();
     }
 
     /** Returns the number of idle connections of each loop, in loop order. */
     public IntStream idle() {
-        int[] counts = each(PoolFigures::idle).toArray();
+        int[] counts = each(PoolMetrics::idle).toArray();
         multiplexed.forEach(connection -> counts[connection.loopIndex()]++);
         return IntStream.of(counts);
     }
 
     /** Returns a metric for each loop, in loop order. */
-    public IntStream each(ToIntFunction<PoolFigures> figure) {
+    public IntStream each(ToIntFunction<PoolMetrics> metric) {
         return IntStream.range(0, loops())
                 .map(
                         loop -> {
-                            PoolFigures pool = of(loop);
-                            return pool == null ? 0 : figure.applyAsInt(pool);
+                            PoolMetrics pool = of(loop);
+                            return pool == null ? 0 : metric.applyAsInt(pool);
                         });
     }
 }

@@ -18,7 +18,7 @@ public final class Rate {
     private Spans spans;
 
     /** The counter values at the start of the current and of the previous span. */
-    private record Spans(long beganMs, long totalAtPresent, long totalAtFormer) {}
+    private record Spans(long startMs, long totalAtCurrent, long totalAtPrevious) {}
 
     public Rate(LongSupplier total, long nowMs) {
         this.total = total;
@@ -35,14 +35,14 @@ public final class Rate {
         totalAtTick = now;
         tickMs = nowMs;
         maximum = Math.max(maximum, previousCount);
-        if (nowMs - spans.beganMs >= SPAN_MS) {
-            spans = new Spans(nowMs, now, spans.totalAtPresent);
+        if (nowMs - spans.startMs >= SPAN_MS) {
+            spans = new Spans(nowMs, now, spans.totalAtCurrent);
         }
     }
 
     /** Returns the events of the last ten to twenty seconds. Rates that tick together cover the same interval. */
-    public synchronized long lately() {
-        return total.getAsLong() - spans.totalAtFormer;
+    public synchronized long recentCount() {
+        return total.getAsLong() - spans.totalAtPrevious;
     }
 
     /** Returns the events of about the last second. */
@@ -56,7 +56,7 @@ public final class Rate {
     /** Takes over the state of a predecessor whose counter this rate continues. */
     void continueFrom(Rate previous) {
         synchronized (previous) {
-            take(
+            copyState(
                     previous.tickMs,
                     previous.totalAtTick,
                     previous.previousCount,
@@ -65,12 +65,12 @@ public final class Rate {
         }
     }
 
-    private synchronized void take(long ticked, long totalThen, long count, long most, Spans then) {
-        spans = then;
+    private synchronized void copyState(long ticked, long totalThen, long count, long peak, Spans previousSpans) {
+        spans = previousSpans;
         tickMs = ticked;
         totalAtTick = totalThen;
         previousCount = count;
-        maximum = most;
+        maximum = peak;
     }
 
     public synchronized long maximum() {

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 /** The servers of a backend that accept new clients: the active ones, or else the first backup or all backups. Each of the two groups has its own balancer. <p>Modified under the backend's lock; readable from any thread. */
 final class Rotation {
 
-    private final Balancer<ServerRuntime> ofActive;
-    private final Balancer<ServerRuntime> ofBackups;
+    private final Balancer<ServerRuntime> activeBalancer;
+    private final Balancer<ServerRuntime> backupBalancer;
     private final boolean allBackups;
     private volatile Set<ServerRuntime> members = Set.of();
     private volatile boolean onBackups;
 
     Rotation(BackendPart part) {
-        ofActive = BalancerChoice.of(part);
-        ofBackups = BalancerChoice.of(part);
+        activeBalancer = BalancerFactory.of(part);
+        backupBalancer = BalancerFactory.of(part);
         allBackups = part.allBackups();
     }
 
@@ -29,20 +29,20 @@ final class Rotation {
         if (!allBackups && !backups.isEmpty()) {
             backups = backups.subList(0, 1);
         }
-        ofActive.update(ofActive.keepsPlaces() ? weighty(servers, false) : active);
-        ofBackups.update(backups);
-        ofActive.loadOf(servers);
-        ofBackups.loadOf(servers);
+        activeBalancer.update(activeBalancer.retainsUnusableServers() ? withWeight(servers, false) : active);
+        backupBalancer.update(backups);
+        activeBalancer.loadOf(servers);
+        backupBalancer.loadOf(servers);
         onBackups = active.isEmpty() && !backups.isEmpty();
         members = Set.copyOf(onBackups ? backups : active);
     }
 
     /** Returns the active or backup servers that can accept new clients. */
     static List<ServerRuntime> usable(List<ServerRuntime> servers, boolean backup) {
-        return weighty(servers, backup).stream().filter(ServerRuntime::usable).toList();
+        return withWeight(servers, backup).stream().filter(ServerRuntime::usable).toList();
     }
 
-    private static List<ServerRuntime> weighty(List<ServerRuntime> servers, boolean backup) {
+    private static List<ServerRuntime> withWeight(List<ServerRuntime> servers, boolean backup) {
         return servers.stream()
                 .filter(
                         server ->
@@ -64,14 +64,14 @@ final class Rotation {
 
     /** See {@link Balancer#pick}. */
     @Nullable ServerRuntime pick(Selection selection) {
-        return (onBackups ? ofBackups : ofActive).pick(selection);
+        return (onBackups ? backupBalancer : activeBalancer).pick(selection);
     }
 
     boolean followsLoad() {
-        return ofActive.followsLoad();
+        return activeBalancer.tracksLoad();
     }
 
     void released(ServerRuntime server) {
-        (server.config().backup() ? ofBackups : ofActive).released(server);
+        (server.config().backup() ? backupBalancer : activeBalancer).released(server);
     }
 }

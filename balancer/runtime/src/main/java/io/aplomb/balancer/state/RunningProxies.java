@@ -155,11 +155,11 @@ public final class RunningProxies implements ProxyDirectory {
     public ServerRuntime newServer(BackendRuntime backend, Server line) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs());
         ServerRuntime server = new ServerRuntime(line, backend, loops, nowMs);
-        ServerRuntime former = backend.server(line.name());
-        if (former != null) {
-            server.continueFrom(former);
-            server.takeHealthOf(former, nowMs);
-            server.takeSlotsOf(former);
+        ServerRuntime previous = backend.server(line.name());
+        if (previous != null) {
+            server.continueFrom(previous);
+            server.takeHealthOf(previous, nowMs);
+            server.takeSlotsOf(previous);
         }
         return server;
     }
@@ -169,17 +169,17 @@ public final class RunningProxies implements ProxyDirectory {
         BackendRuntime backend = server.backendRuntime();
         backend.changeServers(
                 servers -> {
-                    int place = servers.indexOf(backend.server(server.name()));
-                    if (place < 0) {
+                    int index = servers.indexOf(backend.server(server.name()));
+                    if (index < 0) {
                         servers.add(server);
                     } else {
-                        servers.set(place, server);
+                        servers.set(index, server);
                     }
                 });
     }
 
     /** Removes a server from its backend, if present. */
-    public void takeOut(ServerRuntime server) {
+    public void removeServer(ServerRuntime server) {
         server.backendRuntime().changeServers(servers -> servers.remove(server));
     }
 

@@ -50,7 +50,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private volatile boolean up;
     private volatile boolean draining;
     private volatile boolean inMaintenance;
-    private volatile boolean resting;
+    private volatile boolean suspended;
     private volatile boolean ejected;
     private volatile ServerFeedback feedback = new ServerFeedback();
     private volatile long lastSessionMs = -1;
@@ -170,12 +170,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     public boolean isReachedAs(ServerRuntime other) {
         TlsClient settings = tls;
         return endpoint.equals(other.endpoint)
-                && dialling().equals(other.dialling())
+                && connectionSettings().equals(other.connectionSettings())
                 && (settings == null || backend.tls().verifiesAs(settings, other.backend.tls()));
     }
 
     /** Returns the connection settings as text, because compiled expressions compare by identity. */
-    private String dialling() {
+    private String connectionSettings() {
         return tls + " " + config.protocol() + " " + config.sendProxy() + " " + config.connect();
     }
 
@@ -243,8 +243,8 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Returns a pool metric summed over all loops. TCP mode has no pools and reports the peak connections in use. */
-    public int connectionDemand(ToIntFunction<PoolFigures> figure) {
-        return backend.isHttp() ? pools.each(figure).sum() : usedConnections.maximum();
+    public int connectionDemand(ToIntFunction<PoolMetrics> metric) {
+        return backend.isHttp() ? pools.each(metric).sum() : usedConnections.maximum();
     }
 
     public Rate sessionRates() {
@@ -264,7 +264,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         // Written last, so that a thread which sees this value also sees the new endpoint.
         movedTo = asConfigured ? null : newEndpoint.text() + (tls == null ? "" : " ssl");
         if (config.hashKey() != Server.HashKey.ID) {
-            backend.placeAnew();
+            backend.rebuildBalancer();
         }
     }
 
@@ -285,7 +285,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Changes the check target. */
-    public void checkAt(CheckTarget target) {
+    public void changeCheckTarget(CheckTarget target) {
         checkTarget = target;
     }
 
@@ -295,7 +295,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Changes the agent's address or the string sent to it. */
-    public void askAgentAt(AgentTarget target) {
+    public void changeAgentTarget(AgentTarget target) {
         agentTarget = target;
     }
 
@@ -372,13 +372,13 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Returns whether the server is suspended after too many failed requests ({@code max-fails}). */
-    public boolean isResting() {
-        return resting;
+    public boolean isSuspended() {
+        return suspended;
     }
 
     /** Requires the backend's lock. The caller must then refresh the balancer. */
-    void rest(boolean now) {
-        resting = now;
+    void suspend(boolean now) {
+        suspended = now;
     }
 
     /** Returns whether the server is ejected from rotation as an outlier. */
@@ -448,11 +448,11 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     @Override
     public boolean usable() {
-        return up && !draining && !inMaintenance && !resting && !ejected;
+        return up && !draining && !inMaintenance && !suspended && !ejected;
     }
 
     /** Returns whether the server accepts its persistent clients, as a draining server still does. */
-    public boolean takesItsOwn() {
+    public boolean acceptsPersistentClients() {
         return usable() || (isUp() && draining());
     }
 

@@ -16,7 +16,7 @@ public final class StepTimes {
     // Row layout: sum per step, maximum per step, session count, generation of the maxima.
     private static final int MAXIMA = STEPS;
     private static final int COUNT = 2 * STEPS;
-    private static final int MAXIMA_ERA = COUNT + 1;
+    private static final int MAXIMA_GENERATION = COUNT + 1;
 
     /** Prevents false sharing between the rows of two loops. */
     private static final int PADDING = 16;
@@ -24,7 +24,7 @@ public final class StepTimes {
     private final long[][] rows;
 
     /** Incremented when the maxima are cleared; maxima of earlier generations are ignored. */
-    private volatile long era;
+    private volatile long generation;
 
     // Guarded by the monitor: the totals already folded in, and the sums behind the averages.
     private final long[] seen = new long[COUNT + 1];
@@ -45,18 +45,18 @@ public final class StepTimes {
 
     /** Creates empty statistics. @param loops the number of event loops; rows are numbered from 0 */
     public StepTimes(int loops) {
-        rows = new long[loops][MAXIMA_ERA + 1 + PADDING];
+        rows = new long[loops][MAXIMA_GENERATION + 1 + PADDING];
     }
 
     /** Records a finished session. Must run on the given loop. */
     public void record(int loop, long queueMs, long connectMs, long responseMs, long totalMs) {
         long[] row = rows[loop];
-        long now = era;
-        if (row[MAXIMA_ERA] != now) {
+        long now = generation;
+        if (row[MAXIMA_GENERATION] != now) {
             for (int step = 0; step < STEPS; step++) {
                 CELL.setOpaque(row, MAXIMA + step, 0L);
             }
-            CELL.setOpaque(row, MAXIMA_ERA, now);
+            CELL.setOpaque(row, MAXIMA_GENERATION, now);
         }
         add(row, Step.QUEUE, queueMs);
         add(row, Step.CONNECT, connectMs);
@@ -83,8 +83,8 @@ public final class StepTimes {
         long taken = Math.min(count, WINDOW);
         for (int step = 0; step < STEPS; step++) {
             long added = total(step) - seen[step];
-            long former = samples == 0 ? 0 : sums[step] * kept / samples;
-            sums[step] = former + added * taken / count;
+            long retained = samples == 0 ? 0 : sums[step] * kept / samples;
+            sums[step] = retained + added * taken / count;
             seen[step] += added;
         }
         seen[COUNT] += count;
@@ -101,7 +101,7 @@ public final class StepTimes {
     public long maximumMs(Step step) {
         long maximum = 0;
         for (long[] row : rows) {
-            if ((long) CELL.getOpaque(row, MAXIMA_ERA) == era) {
+            if ((long) CELL.getOpaque(row, MAXIMA_GENERATION) == generation) {
                 maximum = Math.max(maximum, (long) CELL.getOpaque(row, MAXIMA + step.ordinal()));
             }
         }
@@ -110,7 +110,7 @@ public final class StepTimes {
 
     /** Resets the maxima to zero without writing to the loops' rows. */
     public synchronized void clearMaxima() {
-        era++;
+        generation++;
     }
 
     /** Resets the maxima and the averages. */

@@ -13,10 +13,10 @@ public interface TrafficObserver {
                 public void connectionFailed() {}
 
                 @Override
-                public void answered(int status) {}
+                public void responseReceived(int status) {}
 
                 @Override
-                public void answerFailed(String cause) {}
+                public void responseFailed(String cause) {}
             };
 
     /** Reports an established connection. */
@@ -26,11 +26,11 @@ public interface TrafficObserver {
     void connectionFailed();
 
     /** Reports a valid response. */
-    void answered(int status);
+    void responseReceived(int status);
 
     /** Reports a missing or invalid response. The cause is text for the log. */
-    void answerFailed(String cause);
+    void responseFailed(String cause);
 
     /** Reports that the request is retried on another server ({@code retry-on}). */
-    default void triedElsewhere() {}
+    default void retriedElsewhere() {}
 }

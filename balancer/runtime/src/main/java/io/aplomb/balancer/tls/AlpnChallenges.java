@@ -35,16 +35,16 @@ public final class AlpnChallenges {
     AlpnChallenges() {}
 
     /** Serves a certificate to clients that request this domain with the challenge's ALPN protocol. */
-    public void add(String domain, X509Certificate proof, PrivateKey key)
+    public void add(String domain, X509Certificate certificate, PrivateKey key)
             throws IOException, GeneralSecurityException {
         Site.Plan plan =
-                new Site.Plan(new PemBundle(List.of(proof), key, List.of()), SETTINGS, Trust.NONE);
+                new Site.Plan(new PemBundle(List.of(certificate), key, List.of()), SETTINGS, Trust.NONE);
         byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
     }
 
     /** Copies a domain's challenge from the previous configuration. */
-    public void copy(String domain, AlpnChallenges former) {
-        byDomain.computeIfAbsent(domain, former.byDomain::get);
+    public void copy(String domain, AlpnChallenges previous) {
+        byDomain.computeIfAbsent(domain, previous.byDomain::get);
     }
 
     /** Removes a challenge once validation has finished. */
@@ -52,7 +52,7 @@ public final class AlpnChallenges {
         byDomain.remove(domain);
     }
 
-    @Nullable Site answering(ClientHello hello) {
+    @Nullable Site siteFor(ClientHello hello) {
         return hello.protocols().equals(PROTOCOL) ? byDomain.get(hello.host()) : null;
     }
 

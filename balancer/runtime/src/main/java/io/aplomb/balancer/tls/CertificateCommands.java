@@ -42,17 +42,17 @@ public final class CertificateCommands {
                                                 Base64.getMimeDecoder().decode(payload),
                                                 Instant.now())));
             }
-            PemBundle given = PemBundle.parse(payload);
+            PemBundle parsed = PemBundle.parse(payload);
             boolean key = part == Extra.KEY;
-            if (key ? given.key() == null : given.certificates().isEmpty()) {
+            if (key ? parsed.key() == null : parsed.certificates().isEmpty()) {
                 throw new GeneralSecurityException(
                         "unable to load %s from file '%s'."
                                 .formatted(key ? "private key" : "certificate", file));
             }
             if (part == Extra.ISSUER) {
-                return base.with(base.stapling().withIssuer(given.certificates().getFirst()));
+                return base.with(base.stapling().withIssuer(parsed.certificates().getFirst()));
             }
-            return key ? base.withKeyOf(given) : given;
+            return key ? base.withKeyOf(parsed) : parsed;
         }
     }
 
@@ -62,26 +62,26 @@ public final class CertificateCommands {
     }
 
     private @Nullable Transaction ongoing() {
-        Transaction begun = transaction;
-        return begun != null && begun.contexts == running.get() ? begun : null;
+        Transaction current = transaction;
+        return current != null && current.contexts == running.get() ? current : null;
     }
 
     /** Runs {@code show ssl cert [[*]FILE[.ocsp]]}. */
-    public synchronized String show(List<String> rest) {
-        Transaction begun = ongoing();
+    public synchronized String show(List<String> arguments) {
+        Transaction current = ongoing();
         TlsFiles files = running.get().files();
-        if (rest.isEmpty()) {
-            String before = begun == null ? "" : "# transaction\n*" + begun.file + "\n";
+        if (arguments.isEmpty()) {
+            String before = current == null ? "" : "# transaction\n*" + current.file + "\n";
             StringBuilder out = new StringBuilder(before + "# filename\n");
             files.certificates().keySet().forEach(name -> out.append(name).append('\n'));
             return out.toString();
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         boolean pending = name.startsWith("*");
         Target target = Target.of(pending ? name.substring(1) : name, files);
         PemBundle bundle = files.certificates().get(target.file);
         if (pending) {
-            bundle = begun != null && begun.file.equals(target.file) ? begun.bundle : null;
+            bundle = current != null && current.file.equals(target.file) ? current.bundle : null;
         }
         if (bundle != null && target.part == Extra.OCSP) {
             return OcspCommands.details(bundle.stapling().response());
@@ -109,24 +109,24 @@ public final class CertificateCommands {
     }
 
     /** Runs {@code new ssl cert FILE}. */
-    public synchronized String create(List<String> rest) {
-        if (rest.isEmpty()) {
+    public synchronized String create(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'new ssl cert' expects a filename\n";
         }
-        String name = rest.getFirst();
+        String name = arguments.getFirst();
         if (running.get().files().certificates().containsKey(name)) {
             return "Certificate '" + name + "' already exists!\n";
         }
-        String trouble = running.get().attempt(now -> now.withCertificate(name, PemBundle.EMPTY));
-        return trouble == null ? "New empty certificate store '" + name + "'!\n" : trouble;
+        String error = running.get().attempt(now -> now.withCertificate(name, PemBundle.EMPTY));
+        return error == null ? "New empty certificate store '" + name + "'!\n" : error;
     }
 
     /** Runs {@code set ssl cert FILE}. The names {@code FILE.key}, {@code FILE.ocsp} and {@code FILE.issuer} replace only that part. @param payload PEM data, or base64 for an OCSP response */
-    public synchronized String set(List<String> rest, @Nullable String payload) {
-        if (rest.isEmpty() || payload == null) {
+    public synchronized String set(List<String> arguments, @Nullable String payload) {
+        if (arguments.isEmpty() || payload == null) {
             return "'set ssl cert expects a filename and a certificate as a payload\n";
         }
-        String named = rest.getFirst();
+        String named = arguments.getFirst();
         TlsFiles files = running.get().files();
         Target target = Target.of(named, files);
         String file = target.file;
@@ -136,82 +136,82 @@ public final class CertificateCommands {
             return "Can't replace a certificate which is not referenced by the configuration!\n"
                     + failed;
         }
-        Transaction begun = ongoing();
-        if (begun != null && !begun.file.equals(file)) {
+        Transaction current = ongoing();
+        if (current != null && !current.file.equals(file)) {
             return "The ongoing transaction is about '%s' but you are trying to set '%s'\n%s"
-                    .formatted(begun.file, file, failed);
+                    .formatted(current.file, file, failed);
         }
         try {
-            PemBundle next = target.put(payload, begun == null ? before : begun.bundle);
+            PemBundle next = target.put(payload, current == null ? before : current.bundle);
             transaction = new Transaction(running.get(), file, next);
-        } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            return damaged.getMessage() + "\nCan't load the payload\n" + failed;
+        } catch (GeneralSecurityException | IllegalArgumentException invalid) {
+            return invalid.getMessage() + "\nCan't load the payload\n" + failed;
         }
         return "Transaction %s for certificate %s!\n"
-                .formatted(begun == null ? "created" : "updated", file);
+                .formatted(current == null ? "created" : "updated", file);
     }
 
     /** Runs {@code commit ssl cert FILE}, which takes effect for new handshakes. */
-    public synchronized String commit(List<String> rest) {
-        if (rest.isEmpty()) {
+    public synchronized String commit(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'commit ssl cert expects a filename\n";
         }
-        String file = rest.getFirst();
-        Transaction begun = ongoing();
-        String trouble;
-        if (begun == null) {
-            trouble = "No ongoing transaction! !\n";
-        } else if (!begun.file.equals(file)) {
-            trouble =
+        String file = arguments.getFirst();
+        Transaction current = ongoing();
+        String error;
+        if (current == null) {
+            error = "No ongoing transaction! !\n";
+        } else if (!current.file.equals(file)) {
+            error =
                     "The ongoing transaction is about '%s' but you are trying to set '%s'\n"
-                            .formatted(begun.file, file);
-        } else if (begun.bundle.key() == null || begun.bundle.certificates().isEmpty()) {
-            trouble = "The transaction must contain at least a certificate and a private key!\n";
+                            .formatted(current.file, file);
+        } else if (current.bundle.key() == null || current.bundle.certificates().isEmpty()) {
+            error = "The transaction must contain at least a certificate and a private key!\n";
         } else {
-            trouble = running.get().attempt(now -> committed(now, begun));
+            error = running.get().attempt(now -> committed(now, current));
         }
-        if (trouble != null) {
-            return trouble + "Can't commit " + file + "!\n";
+        if (error != null) {
+            return error + "Can't commit " + file + "!\n";
         }
         transaction = null;
         int uses = new FileUses(running.get()).ofCertificate(file);
         return "Committing " + file + ".".repeat(uses) + "\nSuccess!\n";
     }
 
-    private static TlsFiles committed(TlsFiles files, Transaction begun)
+    private static TlsFiles committed(TlsFiles files, Transaction current)
             throws IOException, GeneralSecurityException {
-        PemBundle whole = files.loader().completed(begun.bundle.checked(begun.file));
+        PemBundle whole = files.loader().completed(current.bundle.checked(current.file));
         whole.stapling().check(whole.certificates());
-        return files.withCertificate(begun.file, whole);
+        return files.withCertificate(current.file, whole);
     }
 
     /** Runs {@code abort ssl cert FILE}. */
-    public synchronized String abort(List<String> rest) {
-        if (rest.isEmpty()) {
+    public synchronized String abort(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'abort ssl cert' expects a filename\n";
         }
-        String file = rest.getFirst();
-        Transaction begun = ongoing();
-        if (begun == null) {
+        String file = arguments.getFirst();
+        Transaction current = ongoing();
+        if (current == null) {
             return "No ongoing transaction!\n";
         }
-        if (!begun.file.equals(file)) {
+        if (!current.file.equals(file)) {
             return ("The ongoing transaction is about '%s' but you are trying to abort a"
                             + " transaction for '%s'\n")
-                    .formatted(begun.file, file);
+                    .formatted(current.file, file);
         }
         transaction = null;
         return "Transaction aborted for certificate '" + file + "'!\n";
     }
 
     /** Runs {@code del ssl cert FILE}, which requires the certificate to be unused. */
-    public synchronized String delete(List<String> rest) {
-        if (rest.isEmpty()) {
+    public synchronized String delete(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'del ssl cert' expects a certificate name\n";
         }
-        String file = rest.getFirst();
-        Transaction begun = ongoing();
-        if (begun != null && begun.file.equals(file)) {
+        String file = arguments.getFirst();
+        Transaction current = ongoing();
+        if (current != null && current.file.equals(file)) {
             return "Can't remove the certificate: ongoing transaction for the certificate '%s'\n"
                     .formatted(file);
         }
@@ -222,7 +222,7 @@ public final class CertificateCommands {
         if (new FileUses(running.get()).ofCertificate(file) > 0) {
             return failed + "in use, can't be deleted!\n\n";
         }
-        String trouble = running.get().attempt(now -> now.withCertificate(file, null));
-        return trouble == null ? "Certificate '" + file + "' deleted!\n" : trouble;
+        String error = running.get().attempt(now -> now.withCertificate(file, null));
+        return error == null ? "Certificate '" + file + "' deleted!\n" : error;
     }
 }

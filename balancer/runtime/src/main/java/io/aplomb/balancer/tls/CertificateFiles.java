@@ -1,7 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.model.CertificateSearch;
-import io.aplomb.balancer.model.KeyPlaces;
+import io.aplomb.balancer.model.KeyFilePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import java.util.Set;
 final class CertificateFiles {
 
     /** Suffixes of auxiliary files, which are not certificates themselves. */
-    private static final Set<String> COMPANION_ENDINGS =
+    private static final Set<String> COMPANION_SUFFIXES =
             Set.of(".key", ".ocsp", ".issuer", ".sctl", ".dh", ".pass");
 
     private CertificateFiles() {}
@@ -51,7 +51,7 @@ final class CertificateFiles {
     static CertificateList directory(String path) throws IOException {
         List<CertificateList.Entry> entries = new ArrayList<>();
         for (Path file : StartupFiles.list(Path.of(path))) {
-            if (own(file)) {
+            if (isCertificateFile(file)) {
                 entries.add(
                         new CertificateList.Entry(0, file.toString(), LineOptions.NONE, List.of()));
             }
@@ -72,8 +72,8 @@ final class CertificateFiles {
                             unbundled(
                                     CertificateList.Entry.parse(index + 1, content, search),
                                     search));
-                } catch (IllegalArgumentException wrong) {
-                    throw new IOException("line " + (index + 1) + ": " + wrong.getMessage(), wrong);
+                } catch (IllegalArgumentException invalid) {
+                    throw new IOException("line " + (index + 1) + ": " + invalid.getMessage(), invalid);
                 }
             }
         }
@@ -102,7 +102,7 @@ final class CertificateFiles {
         return PemBundle.parse(StartupFiles.text(file, StandardCharsets.ISO_8859_1));
     }
 
-    /** Reads a certificate and its key, which may be in a separate file ({@link KeyPlaces}). @throws GeneralSecurityException if the certificate or the key is missing or invalid */
+    /** Reads a certificate and its key, which may be in a separate file ({@link KeyFilePaths}). @throws GeneralSecurityException if the certificate or the key is missing or invalid */
     static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
         return withKey(file, CertificateSearch.DEFAULT);
     }
@@ -118,7 +118,7 @@ final class CertificateFiles {
                 throw new GeneralSecurityException(
                         "no private key in it, and 'ssl-load-extra-files' lacks 'key'");
             }
-            Path keyFile = keyBeside(file, search);
+            Path keyFile = separateKeyFile(file, search);
             if (!StartupFiles.exists(keyFile)) {
                 throw new GeneralSecurityException(
                         "no private key in it, and no file " + keyFile + " beside it");
@@ -129,13 +129,13 @@ final class CertificateFiles {
     }
 
     /** Returns the path of the separate key file of a certificate. */
-    static Path keyBeside(Path file, CertificateSearch search) {
-        List<Path> places = search.keyPlaces(file.toString()).stream().map(Path::of).toList();
-        return places.stream().filter(StartupFiles::exists).findFirst().orElse(places.getFirst());
+    static Path separateKeyFile(Path file, CertificateSearch search) {
+        List<Path> candidates = search.keyPaths(file.toString()).stream().map(Path::of).toList();
+        return candidates.stream().filter(StartupFiles::exists).findFirst().orElse(candidates.getFirst());
     }
 
-    private static boolean own(Path file) {
+    private static boolean isCertificateFile(Path file) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-        return !name.startsWith(".") && COMPANION_ENDINGS.stream().noneMatch(name::endsWith);
+        return !name.startsWith(".") && COMPANION_SUFFIXES.stream().noneMatch(name::endsWith);
     }
 }

@@ -20,10 +20,10 @@ public final class CertificateListCommands {
     }
 
     /** Runs {@code show ssl crt-list [-n] [LIST]}. */
-    public String show(List<String> rest) {
+    public String show(List<String> arguments) {
         TlsFiles files = running.get().files();
-        boolean numbered = !rest.isEmpty() && rest.getFirst().equals("-n");
-        List<String> names = numbered ? rest.subList(1, rest.size()) : rest;
+        boolean numbered = !arguments.isEmpty() && arguments.getFirst().equals("-n");
+        List<String> names = numbered ? arguments.subList(1, arguments.size()) : arguments;
         if (names.isEmpty() && numbered) {
             return "'show ssl crt-list -n' expects a filename or a directory\n";
         }
@@ -47,39 +47,39 @@ public final class CertificateListCommands {
     }
 
     /** Runs {@code add ssl crt-list LIST FILE}. @param payload a complete line with options and names, used instead of FILE, or null */
-    public String add(List<String> rest, @Nullable String payload) {
-        if (rest.isEmpty() || (rest.size() < 2 && (payload == null || payload.isBlank()))) {
+    public String add(List<String> arguments, @Nullable String payload) {
+        if (arguments.isEmpty() || (arguments.size() < 2 && (payload == null || payload.isBlank()))) {
             return "'add ssl crtlist' expects a filename and a certificate name\n";
         }
         TlsFiles files = running.get().files();
-        String name = withoutSlashes(rest.getFirst());
+        String name = withoutSlashes(arguments.getFirst());
         CertificateList list = files.lists().get(name);
         if (list == null) {
             return CANNOT_EDIT + "crt-list '" + name + "' does not exist!\n";
         }
-        String line = payload == null ? rest.get(1) : payload.strip();
+        String line = payload == null ? arguments.get(1) : payload.strip();
         if (line.contains("\n")) {
             return CANNOT_EDIT + "only one line of payload is supported!\n";
         }
         CertificateList.Entry entry;
         try {
             entry = CertificateList.Entry.parse(list.nextLine(), line, files.loader().search());
-        } catch (IllegalArgumentException wrong) {
-            return CANNOT_EDIT + wrong.getMessage() + "\n";
+        } catch (IllegalArgumentException invalid) {
+            return CANNOT_EDIT + invalid.getMessage() + "\n";
         }
         String file = entry.file();
-        String trouble = unfit(list, entry, files);
-        if (trouble == null) {
-            trouble = running.get().attempt(now -> now.withList(list.with(entry)));
+        String error = validate(list, entry, files);
+        if (error == null) {
+            error = running.get().attempt(now -> now.withList(list.with(entry)));
         }
-        return trouble != null
-                ? CANNOT_EDIT + trouble
+        return error != null
+                ? CANNOT_EDIT + error
                 : "Inserting certificate '%s' in crt-list '%s'%s\nSuccess!\n"
                         .formatted(
                                 file, name, ".".repeat(new FileUses(running.get()).ofList(name)));
     }
 
-    private static @Nullable String unfit(
+    private static @Nullable String validate(
             CertificateList list, CertificateList.Entry entry, TlsFiles files) {
         for (String keyword : List.of("ca-file", "ca-verify-file", "crl-file")) {
             String named = entry.options().values().get(keyword);
@@ -109,20 +109,20 @@ public final class CertificateListCommands {
     }
 
     /** Runs {@code del ssl crt-list LIST FILE[:LINE]}. */
-    public String delete(List<String> rest) {
-        if (rest.size() < 2) {
+    public String delete(List<String> arguments) {
+        if (arguments.size() < 2) {
             return "'del ssl crtlist' expects a filename and a certificate name\n";
         }
         TlsFiles files = running.get().files();
-        String name = withoutSlashes(rest.getFirst());
+        String name = withoutSlashes(arguments.getFirst());
         CertificateList list = files.lists().get(name);
         if (list == null) {
             return CANNOT_DELETE + "crt-list '" + name + "' does not exist!\n";
         }
-        String[] parts = rest.get(1).split(":", 2);
+        String[] parts = arguments.get(1).split(":", 2);
         if (parts.length > 1 && !parts[1].matches("[0-9]+")) {
             return CANNOT_DELETE
-                    + "wrong line number after colons in '%s'!\n".formatted(rest.get(1));
+                    + "wrong line number after colons in '%s'!\n".formatted(arguments.get(1));
         }
         String file = parts[0];
         String missing = missing(file, files);
@@ -136,12 +136,12 @@ public final class CertificateListCommands {
                         .filter(e -> wanted.isEmpty() || wanted.equals("" + e.line()))
                         .toList();
         if (chosen.size() != 1) {
-            return CANNOT_DELETE + unclear(list, file, found, chosen.isEmpty());
+            return CANNOT_DELETE + lookupError(list, file, found, chosen.isEmpty());
         }
         return delete(list, chosen.getFirst());
     }
 
-    private static String unclear(
+    private static String lookupError(
             CertificateList list, String file, List<CertificateList.Entry> found, boolean none) {
         if (found.isEmpty()) {
             return "certificate '%s' can't be found in crt-list '%s'!\n"
@@ -166,9 +166,9 @@ public final class CertificateListCommands {
                             + " certificate by the following frontends:\n\t- %s\n\n")
                     .formatted(entry.file(), String.join("\n\t- ", frontends));
         }
-        String trouble = running.get().attempt(now -> now.withList(list.without(entry)));
-        return trouble != null
-                ? CANNOT_DELETE + trouble
+        String error = running.get().attempt(now -> now.withList(list.without(entry)));
+        return error != null
+                ? CANNOT_DELETE + error
                 : "Entry '%s' deleted in crtlist '%s'!\n".formatted(entry.file(), list.name());
     }
 

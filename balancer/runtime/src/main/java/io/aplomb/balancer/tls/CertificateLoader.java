@@ -32,8 +32,8 @@ final class CertificateLoader {
         return search;
     }
 
-    /** Loads a certificate file. @param former its previous contents, whose OCSP response is kept if the new one is unusable */
-    PemBundle load(String file, PemBundle former) throws IOException, GeneralSecurityException {
+    /** Loads a certificate file. @param previous its previous contents, whose OCSP response is kept if the new one is unusable */
+    PemBundle load(String file, PemBundle previous) throws IOException, GeneralSecurityException {
         PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));
         Path responseFile = companion(file, Extra.OCSP);
         if (responseFile == null) {
@@ -56,11 +56,11 @@ final class CertificateLoader {
                             : stapling.withResponse(OcspResponse.parse(der, Instant.now()));
             filled.check(bundle.certificates());
             return bundle.with(filled);
-        } catch (GeneralSecurityException useless) {
-            LOG.warn("{} is not stapled: {}", responseFile, useless.getMessage());
+        } catch (GeneralSecurityException unusable) {
+            LOG.warn("{} is not stapled: {}", responseFile, unusable.getMessage());
             return bundle.with(
-                    former.certificates().equals(bundle.certificates())
-                            ? stapling.withResponse(former.stapling().response())
+                    previous.certificates().equals(bundle.certificates())
+                            ? stapling.withResponse(previous.stapling().response())
                             : stapling);
         }
     }
@@ -68,12 +68,12 @@ final class CertificateLoader {
     /** Adds the issuer's chain to a certificate that has none. */
     PemBundle completed(PemBundle bundle) throws IOException, GeneralSecurityException {
         if (bundle.certificates().size() == 1) {
-            X509Certificate own = bundle.certificates().getFirst();
+            X509Certificate leaf = bundle.certificates().getFirst();
             for (List<X509Certificate> chain : chains()) {
                 if (!chain.isEmpty()
-                        && !chain.contains(own)
-                        && ChainVerifier.isNamedBy(chain.getFirst(), own)) {
-                    return bundle.withChain(Stream.concat(Stream.of(own), chain.stream()).toList());
+                        && !chain.contains(leaf)
+                        && ChainVerifier.isNamedBy(chain.getFirst(), leaf)) {
+                    return bundle.withChain(Stream.concat(Stream.of(leaf), chain.stream()).toList());
                 }
             }
         }
@@ -84,8 +84,8 @@ final class CertificateLoader {
             throws IOException, GeneralSecurityException {
         if (chains == null) {
             List<List<X509Certificate>> read = new ArrayList<>();
-            for (String folder : search.issuerFolders()) {
-                for (CertificateList.Entry entry : CertificateFiles.directory(folder).entries()) {
+            for (String directory : search.issuerDirectories()) {
+                for (CertificateList.Entry entry : CertificateFiles.directory(directory).entries()) {
                     read.add(CertificateFiles.read(Path.of(entry.file())).certificates());
                 }
             }

@@ -37,8 +37,8 @@ final class CertificateNames {
     /** Returns whether the certificate is valid for the given host name or address. */
     static boolean covers(X509Certificate certificate, String name) {
         String host = name.toLowerCase(Locale.ROOT);
-        List<String> own = hosts(certificate);
-        if (own.contains(host)) {
+        List<String> names = hosts(certificate);
+        if (names.contains(host)) {
             return true;
         }
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
@@ -48,7 +48,7 @@ final class CertificateNames {
                     .anyMatch(each -> Arrays.equals(each, address));
         }
         // A wildcard must not cover a whole top-level domain.
-        return host.indexOf('.') != host.lastIndexOf('.') && own.contains(wildcardOf(host));
+        return host.indexOf('.') != host.lastIndexOf('.') && names.contains(wildcardOf(host));
     }
 
     private static Stream<String> alternatives(X509Certificate certificate, int type) {
@@ -57,7 +57,7 @@ final class CertificateNames {
                     .flatMap(Collection::stream)
                     .filter(name -> name.getFirst().equals(type))
                     .map(name -> String.valueOf(name.get(1)));
-        } catch (CertificateParsingException damaged) {
+        } catch (CertificateParsingException malformed) {
             return Stream.empty();
         }
     }

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/** Diagnostic summary of a configured certificate, for finding problems before clients do. @param file the certificate file @param trouble the reason why it is unusable; empty if it is usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and addresses that it covers @param chainEnds false if the chain refers to an issuer that is neither in the file nor in the system trust store @param keyFits whether the private key matches the certificate */
+/** Diagnostic summary of a configured certificate, for finding problems before clients do. @param file the certificate file @param error the reason why it is unusable; empty if it is usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and addresses that it covers @param chainComplete false if the chain refers to an issuer that is neither in the file nor in the system trust store @param keyMatches whether the private key matches the certificate */
 public record CertificateReview(
         String file,
-        String trouble,
+        String error,
         long untilMs,
         List<String> names,
-        boolean chainEnds,
-        boolean keyFits) {
+        boolean chainComplete,
+        boolean keyMatches) {
 
     /** The Authority Information Access extension, which locates the issuer's certificate (RFC 5280 section 4.2.2.1). */
     private static final String AUTHORITY_ACCESS = "1.3.6.1.5.5.7.1.1";
@@ -57,22 +57,22 @@ public record CertificateReview(
     }
 
     private static CertificateReview unusable(String file, Exception failed) {
-        String why = failed instanceof IOException ? failed.toString() : failed.getMessage();
-        return new CertificateReview(file, String.valueOf(why), 0, List.of(), true, true);
+        String reason = failed instanceof IOException ? failed.toString() : failed.getMessage();
+        return new CertificateReview(file, String.valueOf(reason), 0, List.of(), true, true);
     }
 
     private static CertificateReview of(CertificateFiles.Identity identity) {
         List<X509Certificate> chain = identity.bundle().certificates();
-        X509Certificate own = chain.getFirst();
+        X509Certificate leaf = chain.getFirst();
         PrivateKey key = identity.bundle().key();
         try {
             return new CertificateReview(
                     identity.file().toString(),
                     "",
-                    own.getNotAfter().toInstant().toEpochMilli(),
-                    names(own),
-                    ends(chain.getLast()),
-                    key != null && KeyFit.fits(key, own));
+                    leaf.getNotAfter().toInstant().toEpochMilli(),
+                    names(leaf),
+                    isChainComplete(chain.getLast()),
+                    key != null && KeyMatch.matches(key, leaf));
         } catch (GeneralSecurityException failed) {
             return unusable(identity.file().toString(), failed);
         }
@@ -90,7 +90,7 @@ public record CertificateReview(
         return names;
     }
 
-    private static boolean ends(X509Certificate last) throws GeneralSecurityException {
+    private static boolean isChainComplete(X509Certificate last) throws GeneralSecurityException {
         X500Principal issuer = last.getIssuerX500Principal();
         byte[] access = last.getExtensionValue(AUTHORITY_ACCESS);
         return issuer.equals(last.getSubjectX500Principal())
@@ -99,9 +99,9 @@ public record CertificateReview(
                 || knownAuthorities().contains(issuer);
     }
 
-    private static boolean contains(byte[] octets, byte[] part) {
-        for (int at = 0; at + part.length <= octets.length; at++) {
-            if (Arrays.equals(octets, at, at + part.length, part, 0, part.length)) {
+    private static boolean contains(byte[] bytes, byte[] part) {
+        for (int at = 0; at + part.length <= bytes.length; at++) {
+            if (Arrays.equals(bytes, at, at + part.length, part, 0, part.length)) {
                 return true;
             }
         }
@@ -109,7 +109,7 @@ public record CertificateReview(
     }
 
     private static Set<X500Principal> knownAuthorities() throws GeneralSecurityException {
-        return TrustedAuthorities.ofMachine().stream()
+        return TrustedAuthorities.systemDefaults().stream()
                 .map(X509Certificate::getSubjectX500Principal)
                 .collect(Collectors.toSet());
     }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import io.aplomb.balancer.expr.fetch.DistinguishedName;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -75,7 +75,7 @@ final class CertificateText {
     }
 
     static String name(X500Principal principal) {
-        return Octets.decodeUtf8(DistinguishedName.of(principal.getEncoded()).oneLine());
+        return ByteStrings.decodeUtf8(DistinguishedName.of(principal.getEncoded()).oneLine());
     }
 
     private static String alternatives(X509Certificate certificate) {
@@ -86,7 +86,7 @@ final class CertificateText {
                     : names.stream()
                             .map(name -> kind(name.getFirst()) + name.get(1))
                             .collect(Collectors.joining(", "));
-        } catch (CertificateParsingException damaged) {
+        } catch (CertificateParsingException malformed) {
             return "";
         }
     }

@@ -38,7 +38,7 @@ final class ChainVerifier {
     private final Trust trust;
     private final Instant now;
     private final List<X509Certificate> path = new ArrayList<>();
-    private final List<Verification.Fault> faults = new ArrayList<>();
+    private final List<Verification.Violation> violations = new ArrayList<>();
 
     /** Extended key usages (RFC 5280 section 4.2.1.12). */
     enum Purpose {
@@ -69,9 +69,9 @@ final class ChainVerifier {
             }
             verifier.run(parsed, purpose);
         } catch (GeneralSecurityException unreadable) {
-            verifier.fault(VerifyError.CERT_REJECTED, 0);
+            verifier.addViolation(VerifyError.CERT_REJECTED, 0);
         }
-        return new Verification(List.copyOf(verifier.path), List.copyOf(verifier.faults));
+        return new Verification(List.copyOf(verifier.path), List.copyOf(verifier.violations));
     }
 
     private void run(List<X509Certificate> sent, Purpose purpose) throws GeneralSecurityException {
@@ -85,15 +85,15 @@ final class ChainVerifier {
             checkRevocation(depth);
         }
         if (top == 0 && !isRoot(path.getFirst())) {
-            fault(VerifyError.UNABLE_TO_VERIFY_LEAF_SIGNATURE, 0);
+            addViolation(VerifyError.UNABLE_TO_VERIFY_LEAF_SIGNATURE, 0);
         }
         for (int depth = top; depth >= 0; depth--) {
             X509Certificate certificate = path.get(depth);
             if (depth < top && !signed(path.get(depth + 1), certificate)) {
-                fault(VerifyError.CERT_SIGNATURE_FAILURE, depth);
+                addViolation(VerifyError.CERT_SIGNATURE_FAILURE, depth);
             }
             if (!isCurrent(certificate)) {
-                fault(
+                addViolation(
                         now.isBefore(certificate.getNotBefore().toInstant())
                                 ? VerifyError.CERT_NOT_YET_VALID
                                 : VerifyError.CERT_HAS_EXPIRED,
@@ -134,13 +134,13 @@ final class ChainVerifier {
         int top = path.size() - 1;
         boolean trusted = trust.authorities().contains(path.getLast());
         if (!isRoot(path.getLast())) {
-            fault(
+            addViolation(
                     trusted && top > 0
                             ? VerifyError.UNABLE_TO_GET_ISSUER_CERT
                             : VerifyError.UNABLE_TO_GET_ISSUER_CERT_LOCALLY,
                     top);
         } else if (!trusted) {
-            fault(
+            addViolation(
                     top == 0
                             ? VerifyError.DEPTH_ZERO_SELF_SIGNED_CERT
                             : VerifyError.SELF_SIGNED_CERT_IN_CHAIN,
@@ -156,19 +156,19 @@ final class ChainVerifier {
                         ? MAX_CERTIFICATES
                         : certificate.getBasicConstraints();
         if (depth > 0 && (allowedBelow < 0 || (usage != null && !usage[CERTIFICATE_SIGNATURE]))) {
-            fault(VerifyError.INVALID_CA, depth);
+            addViolation(VerifyError.INVALID_CA, depth);
         } else if (depth > 0 && depth - 1 > allowedBelow) {
-            fault(VerifyError.PATH_LENGTH_EXCEEDED, depth);
+            addViolation(VerifyError.PATH_LENGTH_EXCEEDED, depth);
         }
         List<String> purposes = certificate.getExtendedKeyUsage();
-        boolean keyFits =
+        boolean keyUsageAllowed =
                 depth > 0
                         || usage == null
                         || usage[DIGITAL_SIGNATURE]
                         || usage[KEY_AGREEMENT]
                         || (purpose == Purpose.SERVER && usage[KEY_ENCIPHERMENT]);
-        if (!keyFits || (purposes != null && !purposes.contains(purpose.oid))) {
-            fault(VerifyError.INVALID_PURPOSE, depth);
+        if (!keyUsageAllowed || (purposes != null && !purposes.contains(purpose.oid))) {
+            addViolation(VerifyError.INVALID_PURPOSE, depth);
         }
     }
 
@@ -189,19 +189,19 @@ final class ChainVerifier {
                         .max(Comparator.comparing(X509CRL::getThisUpdate))
                         .orElse(null);
         if (newest == null) {
-            fault(
+            addViolation(
                     named.size() == genuine.size()
                             ? VerifyError.UNABLE_TO_GET_CRL
                             : VerifyError.CRL_SIGNATURE_FAILURE,
                     depth);
         } else if (now.isBefore(newest.getThisUpdate().toInstant())) {
-            fault(VerifyError.CRL_NOT_YET_VALID, depth);
+            addViolation(VerifyError.CRL_NOT_YET_VALID, depth);
         } else if (newest.getNextUpdate() != null
                 && now.isAfter(newest.getNextUpdate().toInstant())) {
-            fault(VerifyError.CRL_HAS_EXPIRED, depth);
+            addViolation(VerifyError.CRL_HAS_EXPIRED, depth);
         }
         if (genuine.stream().anyMatch(list -> list.isRevoked(certificate))) {
-            fault(VerifyError.CERT_REVOKED, depth);
+            addViolation(VerifyError.CERT_REVOKED, depth);
         }
     }
 
@@ -226,7 +226,7 @@ final class ChainVerifier {
                             CertificateFactory.getInstance("X.509").generateCertPath(below),
                             parameters);
         } catch (CertPathValidatorException invalid) {
-            fault(errorOf(invalid.getReason()), Math.max(0, invalid.getIndex()));
+            addViolation(errorOf(invalid.getReason()), Math.max(0, invalid.getIndex()));
         }
     }
 
@@ -243,10 +243,10 @@ final class ChainVerifier {
         };
     }
 
-    private void fault(VerifyError error, int depth) {
-        Verification.Fault fault = new Verification.Fault(error, depth);
-        if (!faults.contains(fault)) {
-            faults.add(fault);
+    private void addViolation(VerifyError error, int depth) {
+        Verification.Violation violation = new Verification.Violation(error, depth);
+        if (!violations.contains(violation)) {
+            violations.add(violation);
         }
     }
 
@@ -271,7 +271,7 @@ final class ChainVerifier {
         try {
             certificate.verify(issuer.getPublicKey());
             return true;
-        } catch (GeneralSecurityException another) {
+        } catch (GeneralSecurityException mismatch) {
             return false;
         }
     }
@@ -280,7 +280,7 @@ final class ChainVerifier {
         try {
             list.verify(issuer.getPublicKey());
             return true;
-        } catch (GeneralSecurityException another) {
+        } catch (GeneralSecurityException mismatch) {
             return false;
         }
     }

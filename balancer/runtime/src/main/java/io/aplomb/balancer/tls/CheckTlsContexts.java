@@ -17,11 +17,11 @@ final class CheckTlsContexts {
 
     /** Creates the context for a server's TLS settings. */
     static CheckTls of(TlsClient settings, TlsFiles files) throws GeneralSecurityException {
-        TrustManager[] trust = {PeerTrust.inServers(settings, files)};
+        TrustManager[] trust = {PeerTrust.forServers(settings, files)};
         KeyManager @Nullable [] keys =
                 settings.certificate() == null
                         ? null
-                        : new KeyManager[] {new OneKeyManager(files.shown(settings.certificate()))};
+                        : new KeyManager[] {new OneKeyManager(files.presented(settings.certificate()))};
         return new CheckTls(
                 context(keys, trust),
                 TlsParameters.versions(settings.minVersion(), settings.maxVersion()),

@@ -16,11 +16,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a ClientHello that select the certificate and settings (RFC 8446 section 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the ALPN protocols (RFC 7301) @param namesSession whether it has a session id and no ticket, which would take precedence (RFC 5077 section 3.4) */
+/** The parts of a ClientHello that select the certificate and settings (RFC 8446 section 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the ALPN protocols (RFC 7301) @param resumesById whether it has a session id and no ticket, which would take precedence (RFC 5077 section 3.4) */
 record ClientHello(
         @Nullable String serverName,
         List<String> protocols,
-        boolean namesSession,
+        boolean resumesById,
         ClientOffer offer) {
 
     private static final int RANDOM_BYTES = 32;
@@ -108,7 +108,7 @@ record ClientHello(
     }
 
     /** Returns whether the client can use an ECDSA certificate. Before TLS 1.3, this also requires an ECDSA cipher suite. */
-    boolean takesEcdsa(List<String> ourVersions) {
+    boolean supportsEcdsa(List<String> ourVersions) {
         return ClientOffer.codes(offer.signatures()).anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
                 && (version(ourVersions).equals("TLSv1.3")
                         || ClientOffer.codes(offer.ciphers())

@@ -112,9 +112,9 @@ final class ContextFactory {
             throws IOException, GeneralSecurityException {
         SslContextBuilder builder = SslContextBuilder.forClient().sessionCacheSize(SERVER_SESSIONS);
         builder.endpointIdentificationAlgorithm(null); // PeerTrust verifies the host name.
-        builder.trustManager(PeerTrust.inServers(settings, files));
+        builder.trustManager(PeerTrust.forServers(settings, files));
         if (settings.certificate() != null) {
-            builder.keyManager(OneKeyManager.factory(files.shown(settings.certificate())));
+            builder.keyManager(OneKeyManager.factory(files.presented(settings.certificate())));
         }
         if (JdkParameters.areNeeded(settings.negotiation())) {
             offer(settings.alpn(), builder);

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class EngineFacts {
 
     /** Key under which a session stores the engine that created it. */
-    private static final String MAKER = "io.aplomb.proxy.tls.maker";
+    private static final String CREATOR_KEY = "io.aplomb.proxy.tls.maker";
 
     private EngineFacts() {}
 
     /** Marks a full handshake on a JDK engine, which selects a certificate only in that case (RFC 5246 section 7.3, RFC 8446 section 2.2). A resumed session refers to another engine, or to none if it came from a ticket. */
     static void certificateChosen(SSLEngine engine) {
-        SSLSession made = engine.getHandshakeSession();
-        if (!(engine instanceof ReferenceCountedOpenSslEngine) && made != null) {
-            made.putValue(MAKER, new WeakReference<>(engine));
+        SSLSession session = engine.getHandshakeSession();
+        if (!(engine instanceof ReferenceCountedOpenSslEngine) && session != null) {
+            session.putValue(CREATOR_KEY, new WeakReference<>(engine));
         }
     }
 
@@ -41,8 +41,8 @@ final class EngineFacts {
             return pointer != 0 && SSL.isSessionReused(pointer);
         }
         return !engine.getUseClientMode()
-                && !(engine.getSession().getValue(MAKER) instanceof WeakReference<?> maker
-                        && maker.get() == engine);
+                && !(engine.getSession().getValue(CREATOR_KEY) instanceof WeakReference<?> creator
+                        && creator.get() == engine);
     }
 
     static @Nullable String npn(SSLEngine engine) {
@@ -76,8 +76,8 @@ final class EngineFacts {
         if (engine instanceof ReferenceCountedOpenSslEngine) {
             return JdkParameters.TLS_1_3.equals(read(engine, SSL::getVersion));
         }
-        SSLSession made = engine.getHandshakeSession();
-        return made != null && JdkParameters.TLS_1_3.equals(made.getProtocol());
+        SSLSession session = engine.getHandshakeSession();
+        return session != null && JdkParameters.TLS_1_3.equals(session.getProtocol());
     }
 
     /** Returns the key exchange group in HAProxy's notation. */
@@ -97,7 +97,7 @@ final class EngineFacts {
     }
 
     /** Makes a client engine send SNI. With BoringSSL, the standard API would also reapply all other parameters. */
-    static void askFor(SSLEngine engine, String serverName) {
+    static void sendServerName(SSLEngine engine, String serverName) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setTlsExtHostName(openSsl.sslPointer(), serverName);
             return;

@@ -18,7 +18,7 @@ record FileStamp(String key, FileTime modified, long sizeBytes) {
         Path file = Path.of(name);
         return List.of(
                 StartupFiles.stamp(file),
-                StartupFiles.stamp(CertificateFiles.keyBeside(file, search)),
+                StartupFiles.stamp(CertificateFiles.separateKeyFile(file, search)),
                 StartupFiles.stamp(Path.of(search.companion(name, CertificateSearch.Extra.OCSP))),
                 StartupFiles.stamp(
                         Path.of(search.companion(name, CertificateSearch.Extra.ISSUER))));
@@ -29,7 +29,7 @@ record FileStamp(String key, FileTime modified, long sizeBytes) {
             BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
             return new FileStamp(
                     String.valueOf(found.fileKey()), found.lastModifiedTime(), found.size());
-        } catch (IOException notThere) {
+        } catch (IOException missing) {
             return ABSENT;
         }
     }

@@ -22,17 +22,17 @@ public final class FileWatch implements AutoCloseable {
     private final LoadedTlsContexts contexts;
 
     /** Stamps of the files when they were last loaded or rejected. */
-    private final Map<String, List<FileStamp>> judged;
+    private final Map<String, List<FileStamp>> processed;
 
     /** Stamps from the previous poll; a file that is being written differs between polls. */
-    private final Map<String, List<FileStamp>> seen = new HashMap<>();
+    private final Map<String, List<FileStamp>> lastPolled = new HashMap<>();
 
     private final Thread thread =
             Thread.ofVirtual().name("certificate-files").unstarted(this::watch);
 
     FileWatch(LoadedTlsContexts contexts) {
         this.contexts = contexts;
-        this.judged = new HashMap<>(contexts.stamps());
+        this.processed = new HashMap<>(contexts.stamps());
     }
 
     /** Starts a watcher that runs until it is closed. */
@@ -46,7 +46,7 @@ public final class FileWatch implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(PERIOD);
-                look();
+                poll();
             }
         } catch (InterruptedException closed) {
             // Normal termination.
@@ -54,12 +54,12 @@ public final class FileWatch implements AutoCloseable {
     }
 
     /** Polls once. A file is reloaded when two consecutive polls have found the same new stamp. */
-    void look() {
+    void poll() {
         List<String> changed = changed();
         if (!changed.isEmpty()) {
-            Renewal renewal = new Renewal();
-            renewal.run(() -> changed.forEach(this::takeOver));
-            renewal.remarks().forEach(remark -> LOG.warn("{}", remark));
+            PrivilegedFileRefresh fileAccess = new PrivilegedFileRefresh();
+            fileAccess.run(() -> changed.forEach(this::reload));
+            fileAccess.warnings().forEach(warning -> LOG.warn("{}", warning));
         }
     }
 
@@ -68,11 +68,11 @@ public final class FileWatch implements AutoCloseable {
         for (String name : names()) {
             List<FileStamp> now =
                     FileStamp.withCompanions(name, contexts.files().loader().search());
-            List<FileStamp> before = judged.putIfAbsent(name, now);
-            if (before == null || now.equals(before) || !now.equals(seen.put(name, now))) {
+            List<FileStamp> before = processed.putIfAbsent(name, now);
+            if (before == null || now.equals(before) || !now.equals(lastPolled.put(name, now))) {
                 continue;
             }
-            judged.put(name, now);
+            processed.put(name, now);
             changed.add(name);
         }
         return changed;
@@ -87,7 +87,7 @@ public final class FileWatch implements AutoCloseable {
         return names;
     }
 
-    private void takeOver(String name) {
+    private void reload(String name) {
         try {
             TlsFiles files = contexts.files();
             if (files.certificates().containsKey(name)) {
@@ -98,7 +98,7 @@ public final class FileWatch implements AutoCloseable {
                 contexts.change(now -> now.withCertificate(name, renewed));
             }
             if (files.lists().containsKey(name)) {
-                takeListOver(name);
+                reloadList(name);
             }
             if (files.authorities().containsKey(name)) {
                 PemBundle renewed = TlsFileReader.authorities(name);
@@ -110,20 +110,20 @@ public final class FileWatch implements AutoCloseable {
             }
             LOG.info("{} has changed and is in use now", name);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
-            String why =
+            String reason =
                     unusable instanceof NoSuchFileException missing
                             ? "there is no file " + missing.getFile()
                             : String.valueOf(unusable.getMessage());
-            LOG.warn("{} has changed but is unusable; keeping the previous version: {}", name, why);
+            LOG.warn("{} has changed but is unusable; keeping the previous version: {}", name, reason);
         }
     }
 
-    private void takeListOver(String name) throws IOException, GeneralSecurityException {
+    private void reloadList(String name) throws IOException, GeneralSecurityException {
         contexts.change(
                 now -> {
                     TlsFileReader reader = new TlsFileReader(now);
                     reader.readList(name);
-                    judged.putAll(reader.stamps());
+                    processed.putAll(reader.stamps());
                     return reader.files();
                 });
     }

@@ -53,15 +53,15 @@ final class GeneratedCertificates {
 
     private final SecureRandom random = new SecureRandom();
     private final PemBundle signer;
-    private final Site model;
+    private final Site template;
     private final int capacity;
 
     /** In least-recently-used order. */
     private final SequencedMap<String, Site> cache = new LinkedHashMap<>();
 
-    GeneratedCertificates(PemBundle signer, Site model, int capacity) {
+    GeneratedCertificates(PemBundle signer, Site template, int capacity) {
         this.signer = signer;
-        this.model = model;
+        this.template = template;
         this.capacity = capacity;
     }
 
@@ -82,14 +82,14 @@ final class GeneratedCertificates {
                 List<X509Certificate> chain = new ArrayList<>(signer.certificates());
                 chain.addFirst(sign(host, now));
                 site =
-                        model.showing(
-                                new PemBundle(chain, model.plan().identity().key(), List.of()));
+                        template.withIdentity(
+                                new PemBundle(chain, template.plan().identity().key(), List.of()));
             }
         } catch (IOException | GeneralSecurityException | OperatorCreationException failed) {
             LOG.warn("no certificate could be generated for {}: {}", host, failed.getMessage());
             return null;
         }
-        used(host, site);
+        putCached(host, site);
         return site;
     }
 
@@ -97,7 +97,7 @@ final class GeneratedCertificates {
         return cache.get(host);
     }
 
-    private synchronized void used(String host, Site site) {
+    private synchronized void putCached(String host, Site site) {
         cache.putLast(host, site);
         if (cache.size() > capacity) {
             cache.pollFirstEntry();
@@ -121,7 +121,7 @@ final class GeneratedCertificates {
                         Date.from(now.minus(MARGIN)),
                         Date.from(now.plus(VALIDITY)),
                         subject.build(),
-                        model.certificate().getPublicKey());
+                        template.certificate().getPublicKey());
         certificate.addExtension(Extension.basicConstraints, false, new BasicConstraints(false));
         certificate.addExtension(
                 Extension.extendedKeyUsage,

@@ -30,19 +30,19 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
 
     /** Enables half-close on an established connection. Has no effect without TLS or with the JDK's engine. */
     public static void allow(Channel channel) {
-        ChannelHandlerContext place = channel.pipeline().context(SslHandler.class);
-        if (place != null) {
-            allow(place, (SslHandler) place.handler());
+        ChannelHandlerContext position = channel.pipeline().context(SslHandler.class);
+        if (position != null) {
+            allow(position, (SslHandler) position.handler());
         }
     }
 
     /** Enables half-close for a handler that is at the given pipeline position or about to replace it. */
-    static void allow(ChannelHandlerContext place, SslHandler handler) {
-        Boolean wanted = place.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
+    static void allow(ChannelHandlerContext position, SslHandler handler) {
+        Boolean wanted = position.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
         if (Boolean.TRUE.equals(wanted)
                 && handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {
             RECEIVED_SHUTDOWN.set(engine, true);
-            place.pipeline().addBefore(place.name(), null, new HalfClose(engine));
+            position.pipeline().addBefore(position.name(), null, new HalfClose(engine));
         }
     }
 

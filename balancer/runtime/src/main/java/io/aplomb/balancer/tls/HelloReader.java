@@ -74,14 +74,14 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
     protected void onLookupComplete(ChannelHandlerContext ctx, Future<ClientHello> read) {
 
         ClientHello hello = read.getNow();
-        Site proof = challenges.answering(hello);
-        Site site = proof == null ? sites.choose(hello) : proof;
+        Site challengeSite = challenges.siteFor(hello);
+        Site site = challengeSite == null ? sites.choose(hello) : challengeSite;
         if (site == null) {
             ChannelFuture _ = ctx.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME));
             refuse(ctx, hello, OpenSslError.CALLBACK_FAILED);
             return;
         }
-        if (proof != null) {
+        if (challengeSite != null) {
             ctx.pipeline().addAfter(ctx.name(), null, new AlpnChallenges.HandshakeOnly());
         }
         SslHandler handler = site.newHandler(ctx.alloc(), hello, facts);
@@ -105,10 +105,10 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
 
     private void refuse(ChannelHandlerContext ctx, ClientHello hello, OpenSslError reason) {
         refused = true;
-        SSLException why = new SSLHandshakeException(reason.name());
-        facts.refused(hello, why);
+        SSLException cause = new SSLHandshakeException(reason.name());
+        facts.refused(hello, cause);
 
-        ctx.fireUserEventTriggered(new SslHandshakeCompletionEvent(why));
+        ctx.fireUserEventTriggered(new SslHandshakeCompletionEvent(cause));
         ChannelFuture _ = ctx.close();
     }
 

@@ -16,7 +16,7 @@ record JdkParameters(
     static final String TLS_1_3 = "TLSv1.3";
 
     /** The TLS 1.3 suites that both engines support. */
-    private static final List<String> MODERN =
+    private static final List<String> TLS_1_3_SUITES =
             List.of(
                     "TLS_AES_256_GCM_SHA384",
                     "TLS_CHACHA20_POLY1305_SHA256",
@@ -24,14 +24,14 @@ record JdkParameters(
 
     /** Returns whether BoringSSL could negotiate an excluded suite. */
     static boolean areNeeded(Negotiation wanted) {
-        return versions(wanted).contains(TLS_1_3) && modern(wanted).size() < MODERN.size();
+        return versions(wanted).contains(TLS_1_3) && tls13Suites(wanted).size() < TLS_1_3_SUITES.size();
     }
 
     /** Returns a listener's settings for TLS 1.3 only; the ClientHello shows in time whether BoringSSL can serve a client. */
     static JdkParameters ofListener(TlsServer settings) {
         return new JdkParameters(
                 List.of(TLS_1_3),
-                modern(settings.negotiation()),
+                tls13Suites(settings.negotiation()),
                 groups(settings.negotiation()),
                 !settings.preferClientCiphers());
     }
@@ -53,31 +53,31 @@ record JdkParameters(
                         : TlsParameters.split(wanted.ciphers());
         Stream<String> older =
                 known.stream()
-                        .filter(suite -> !MODERN.contains(suite))
+                        .filter(suite -> !TLS_1_3_SUITES.contains(suite))
                         .filter(
                                 suite ->
                                         wanted.ciphers() == null
                                                 || names.contains(CipherNames.openSsl(suite)));
-        return Stream.concat(modern(wanted).stream(), older).toList();
+        return Stream.concat(tls13Suites(wanted).stream(), older).toList();
     }
 
     private static List<String> versions(Negotiation wanted) {
         return TlsParameters.versions(wanted.minVersion(), wanted.maxVersion());
     }
 
-    private static List<String> modern(Negotiation wanted) {
+    private static List<String> tls13Suites(Negotiation wanted) {
         if (wanted.cipherSuites() == null) {
-            return MODERN;
+            return TLS_1_3_SUITES;
         }
         List<String> allowed =
                 TlsParameters.split(wanted.cipherSuites()).stream()
-                        .filter(MODERN::contains)
+                        .filter(TLS_1_3_SUITES::contains)
                         .distinct()
                         .toList();
         if (allowed.isEmpty()) {
             throw new IllegalArgumentException(
                     "'ciphersuites %s' leaves none of %s"
-                            .formatted(wanted.cipherSuites(), String.join(":", MODERN)));
+                            .formatted(wanted.cipherSuites(), String.join(":", TLS_1_3_SUITES)));
         }
         return allowed;
     }

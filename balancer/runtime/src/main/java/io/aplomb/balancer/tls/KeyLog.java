@@ -12,7 +12,7 @@ final class KeyLog implements KeyLogCallback {
     /** Connections with a handshake in progress, by native engine address. */
     private final Map<Long, TlsSessionFacts> handshakes = new ConcurrentHashMap<>();
 
-    void follow(long engine, SslHandler handler, TlsSessionFacts facts) {
+    void register(long engine, SslHandler handler, TlsSessionFacts facts) {
         handshakes.put(engine, facts);
         handler.handshakeFuture().addListener(_ -> handshakes.remove(engine, facts));
     }
@@ -21,9 +21,9 @@ final class KeyLog implements KeyLogCallback {
     @Override
     public void handle(long engine, byte[] line) {
         TlsSessionFacts facts = handshakes.get(engine);
-        String[] words = new String(line, StandardCharsets.US_ASCII).split(" ", -1);
+        String[] fields = new String(line, StandardCharsets.US_ASCII).split(" ", -1);
         if (facts != null) {
-            facts.keepSecret(words[0], words[words.length - 1]);
+            facts.keepSecret(fields[0], fields[fields.length - 1]);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 final class LegacyKeys {
 
     private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
+    private static final int BYTE_STRING = 0x04;
     private static final int CURVE_TAG = 0xA0;
     private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
@@ -40,13 +40,13 @@ final class LegacyKeys {
 
     /** Converts an {@code RSA PRIVATE KEY} (RFC 8017, appendix A.1.2). */
     static byte[] fromPkcs1(byte[] der) {
-        return element(SEQUENCE, concat(VERSION_0, RSA_ALGORITHM, element(OCTET_STRING, der)));
+        return element(SEQUENCE, concat(VERSION_0, RSA_ALGORITHM, element(BYTE_STRING, der)));
     }
 
     /** Converts an {@code EC PRIVATE KEY} (RFC 5915), which names its curve in element [0]. @throws GeneralSecurityException if the curve is missing */
     static byte[] fromSec1(byte[] der) throws GeneralSecurityException {
         byte[] algorithm = element(SEQUENCE, concat(EC_KEY_OID, curveOf(der)));
-        return element(SEQUENCE, concat(VERSION_0, algorithm, element(OCTET_STRING, der)));
+        return element(SEQUENCE, concat(VERSION_0, algorithm, element(BYTE_STRING, der)));
     }
 
     private static byte[] curveOf(byte[] der) throws GeneralSecurityException {
@@ -66,23 +66,23 @@ final class LegacyKeys {
     }
 
     private static int contentStart(byte[] der, int at) throws GeneralSecurityException {
-        int first = lengthOctet(der, at);
+        int first = lengthByte(der, at);
         return at + 2 + (first < 0x80 ? 0 : first & 0x7F);
     }
 
     private static int contentLength(byte[] der, int at) throws GeneralSecurityException {
-        int first = lengthOctet(der, at);
+        int first = lengthByte(der, at);
         if (first < 0x80) {
             return first;
         }
         int length = 0;
         for (int i = 0; i < (first & 0x7F); i++) {
-            length = length << 8 | lengthOctet(der, at + 1 + i);
+            length = length << 8 | lengthByte(der, at + 1 + i);
         }
         return length;
     }
 
-    private static int lengthOctet(byte[] der, int at) throws GeneralSecurityException {
+    private static int lengthByte(byte[] der, int at) throws GeneralSecurityException {
         if (at + 1 >= der.length) {
             throw new GeneralSecurityException("the private key is truncated");
         }

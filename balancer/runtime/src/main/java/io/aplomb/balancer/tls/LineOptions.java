@@ -44,49 +44,49 @@ record LineOptions(Map<String, String> values) {
     /** Parses the options. @throws IllegalArgumentException if a keyword or value is unknown */
     static LineOptions parse(String text, CertificateSearch search) {
         Map<String, String> values = new HashMap<>();
-        Iterator<String> words =
+        Iterator<String> tokens =
                 Arrays.stream(text.replace("\"", "").split("\\s+"))
-                        .filter(word -> !word.isEmpty())
+                        .filter(token -> !token.isEmpty())
                         .iterator();
-        while (words.hasNext()) {
-            String keyword = oneOf("ssl keyword", words.next(), KEYWORDS);
+        while (tokens.hasNext()) {
+            String keyword = oneOf("ssl keyword", tokens.next(), KEYWORDS);
             values.put(
                     keyword,
                     switch (keyword) {
                         case "no-alpn", "no-ca-names", "allow-0rtt" -> "";
                         case "ca-file", "ca-verify-file", "crl-file" ->
-                                search.trustFile(value(keyword, words));
+                                search.trustFile(value(keyword, tokens));
                         case "verify" ->
                                 oneOf(
                                         "verify mode",
-                                        value(keyword, words),
+                                        value(keyword, tokens),
                                         List.of("none", "optional", "required"));
                         case "ssl-min-ver", "ssl-max-ver" ->
                                 oneOf(
                                         "TLS version",
-                                        value(keyword, words),
+                                        value(keyword, tokens),
                                         List.of(
                                                 "SSLv3", "TLSv1.0", "TLSv1.1", "TLSv1.2",
                                                 "TLSv1.3"));
-                        default -> value(keyword, words);
+                        default -> value(keyword, tokens);
                     });
         }
         return new LineOptions(values);
     }
 
-    private static String value(String keyword, Iterator<String> words) {
-        if (!words.hasNext()) {
+    private static String value(String keyword, Iterator<String> tokens) {
+        if (!tokens.hasNext()) {
             throw new IllegalArgumentException("'" + keyword + "' needs a value");
         }
-        return words.next();
+        return tokens.next();
     }
 
-    private static String oneOf(String what, String word, List<String> known) {
-        if (!known.contains(word)) {
+    private static String oneOf(String what, String token, List<String> known) {
+        if (!known.contains(token)) {
             throw new IllegalArgumentException(
-                    "unknown %s %s; there are: %s".formatted(what, word, String.join(", ", known)));
+                    "unknown %s %s; there are: %s".formatted(what, token, String.join(", ", known)));
         }
-        return word;
+        return token;
     }
 
     /** Returns the bind line's settings with these options applied. */

@@ -73,7 +73,7 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /** A modification of the files that may fail. */
-    interface Change {
+    interface FileChange {
         /** Returns the modified files. @throws GeneralSecurityException if the change is invalid; nothing is modified then */
         TlsFiles of(TlsFiles now) throws IOException, GeneralSecurityException;
     }
@@ -81,46 +81,46 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** Loads all certificates that the configuration names. @throws TlsLoadException for the first unusable one */
     public static LoadedTlsContexts load(ProxyConfig config) throws TlsLoadException {
         List<Bind> binds = new ArrayList<>();
-        List<Other> others = new ArrayList<>();
-        collect(config, binds, others);
+        List<Outgoing> allOutgoing = new ArrayList<>();
+        collect(config, binds, allOutgoing);
         return load(
                 config.acmeCertificates(),
                 binds,
-                others,
+                allOutgoing,
                 config.global().tls().search(),
                 config.global().tls().tuning());
     }
 
-    /** Reads the same files as {@code load} without building contexts, for a {@link FileSurvey}. */
+    /** Reads the same files as {@code load} without building contexts, for a {@link PrivilegedFileCollector}. */
     public static void survey(ProxyConfig config) {
         List<Bind> binds = new ArrayList<>();
-        List<Other> others = new ArrayList<>();
-        collect(config, binds, others);
+        List<Outgoing> allOutgoing = new ArrayList<>();
+        collect(config, binds, allOutgoing);
         try {
-            var _ = read(config.acmeCertificates(), binds, others, config.global().tls().search());
+            var _ = read(config.acmeCertificates(), binds, allOutgoing, config.global().tls().search());
         } catch (TlsLoadException _) {
             // The proxy will fail at the same point and report the error.
         }
     }
 
-    private static void collect(ProxyConfig config, List<Bind> binds, List<Other> others) {
+    private static void collect(ProxyConfig config, List<Bind> binds, List<Outgoing> allOutgoing) {
         for (Proxy proxy : config.proxies()) {
             if (proxy.frontend() != null) {
                 binds.addAll(proxy.frontend().binds());
             }
             if (proxy.backend() != null) {
-                proxy.backend().servers().forEach(server -> others.add(Other.of(server)));
+                proxy.backend().servers().forEach(server -> allOutgoing.add(Outgoing.of(server)));
             }
         }
         config.logs().forwards().forEach(section -> binds.addAll(section.binds()));
         for (LogRing ring : config.logs().allRings()) {
-            ring.receivers().forEach(each -> others.add(new Other(each.tls(), each.position())));
+            ring.receivers().forEach(each -> allOutgoing.add(new Outgoing(each.tls(), each.position())));
         }
         for (PeersSection section : config.peers().values()) {
             if (section.bind() != null) {
                 binds.add(section.bind());
             }
-            section.peers().forEach(peer -> others.add(new Other(peer.tls(), peer.position())));
+            section.peers().forEach(peer -> allOutgoing.add(new Outgoing(peer.tls(), peer.position())));
         }
     }
 
@@ -128,59 +128,59 @@ public final class LoadedTlsContexts implements TlsContexts {
         return load(
                 List.of(),
                 binds,
-                servers.stream().map(Other::of).toList(),
+                servers.stream().map(Outgoing::of).toList(),
                 CertificateSearch.DEFAULT,
                 TlsTuning.DEFAULT);
     }
 
     /** An outgoing connection's TLS settings and the configuration line that defines them. */
-    private record Other(@Nullable TlsClient tls, SourcePosition position) {
-        static Other of(Server server) {
-            return new Other(server.anyTls(), server.position());
+    private record Outgoing(@Nullable TlsClient tls, SourcePosition position) {
+        static Outgoing of(Server server) {
+            return new Outgoing(server.anyTls(), server.position());
         }
     }
 
     private static TlsFileReader read(
-            List<AcmeCertificate> awaited,
+            List<AcmeCertificate> acmeCertificates,
             List<Bind> binds,
-            List<Other> others,
+            List<Outgoing> allOutgoing,
             CertificateSearch search)
             throws TlsLoadException {
         TlsFileReader reader = new TlsFileReader(TlsFiles.none(search));
-        for (AcmeCertificate each : awaited) {
+        for (AcmeCertificate each : acmeCertificates) {
             attempt(each, reader::read, each.position(), List.of(each.file()));
         }
         for (Bind bind : binds) {
             attempt(bind, reader::read);
         }
-        for (Other other : others) {
-            attempt(other, reader::read);
+        for (Outgoing outgoing : allOutgoing) {
+            attempt(outgoing, reader::read);
         }
         return reader;
     }
 
     private static LoadedTlsContexts load(
-            List<AcmeCertificate> awaited,
+            List<AcmeCertificate> acmeCertificates,
             List<Bind> binds,
-            List<Other> others,
+            List<Outgoing> allOutgoing,
             CertificateSearch search,
             TlsTuning tuning)
             throws TlsLoadException {
-        TlsFileReader reader = read(awaited, binds, others, search);
+        TlsFileReader reader = read(acmeCertificates, binds, allOutgoing, search);
         LoadedTlsContexts contexts = new LoadedTlsContexts(binds, reader, tuning);
         for (Bind bind : binds) {
             attempt(bind, contexts::add);
         }
-        for (Other other : others) {
-            attempt(other, contexts::add);
-            contexts.serverAdded(other.tls());
+        for (Outgoing outgoing : allOutgoing) {
+            attempt(outgoing, contexts::add);
+            contexts.serverAdded(outgoing.tls());
         }
         return contexts;
     }
 
     /** An operation on the TLS settings of one line. */
     private interface Step<T> {
-        void take(T settings) throws IOException, GeneralSecurityException;
+        void apply(T settings) throws IOException, GeneralSecurityException;
     }
 
     private static void attempt(Bind bind, Step<TlsServer> step) throws TlsLoadException {
@@ -190,15 +190,15 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
     }
 
-    private static void attempt(Other other, Step<TlsClient> step) throws TlsLoadException {
-        TlsClient settings = other.tls();
+    private static void attempt(Outgoing outgoing, Step<TlsClient> step) throws TlsLoadException {
+        TlsClient settings = outgoing.tls();
         if (settings != null) {
             List<String> named =
                     Stream.of(settings.caFile(), settings.crlFile(), settings.certificate())
                             .filter(Objects::nonNull)
                             .map(String::valueOf)
                             .toList();
-            attempt(settings, step, other.position(), named);
+            attempt(settings, step, outgoing.position(), named);
         }
     }
 
@@ -206,7 +206,7 @@ public final class LoadedTlsContexts implements TlsContexts {
             T settings, Step<T> step, SourcePosition position, List<String> named)
             throws TlsLoadException {
         try {
-            step.take(settings);
+            step.apply(settings);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw failure(position, named, e);
         }
@@ -231,11 +231,11 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** Prepares the context for a dynamically added server. Files already in memory are not read again. @throws TlsLoadException if a file is unusable */
     public synchronized void prepare(@Nullable TlsClient settings, SourcePosition position)
             throws TlsLoadException {
-        Other other = new Other(settings, position);
+        Outgoing outgoing = new Outgoing(settings, position);
         TlsFileReader reader = new TlsFileReader(files);
-        attempt(other, reader::read);
+        attempt(outgoing, reader::read);
         files = reader.files();
-        attempt(other, this::add);
+        attempt(outgoing, this::add);
     }
 
     /** Records that another server uses the files of these settings. */
@@ -305,7 +305,7 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /** Changes files atomically. New handshakes use them; existing connections are unaffected. @throws GeneralSecurityException if a listener or server cannot use them */
-    synchronized void change(Change change) throws IOException, GeneralSecurityException {
+    synchronized void change(FileChange change) throws IOException, GeneralSecurityException {
         TlsFiles next = change.of(files);
         Map<TlsServer, Sites> newBinds = new HashMap<>();
         for (TlsServer settings : ofBinds.keySet()) {
@@ -367,12 +367,12 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /** Applies a change like {@link #change}. Returns the error message, or null on success. */
-    @Nullable String attempt(Change change) {
+    @Nullable String attempt(FileChange change) {
         try {
             change(change);
             return null;
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException impossible) {
-            return impossible.getMessage() + "\n";
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException failed) {
+            return failed.getMessage() + "\n";
         }
     }
 
@@ -382,14 +382,14 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     @Override
-    public boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
-        return former instanceof LoadedTlsContexts loaded
-                && sitesOf(bind).admitsAs(loaded.sitesOf(formerBind));
+    public boolean admitsAs(Bind bind, TlsContexts previous, Bind previousBind) {
+        return previous instanceof LoadedTlsContexts loaded
+                && sitesOf(bind).admitsAs(loaded.sitesOf(previousBind));
     }
 
     @Override
-    public boolean verifiesAs(TlsClient settings, TlsContexts former) {
-        return former instanceof LoadedTlsContexts loaded
+    public boolean verifiesAs(TlsClient settings, TlsContexts previous) {
+        return previous instanceof LoadedTlsContexts loaded
                 && !loaded.trustChanged.contains(settings)
                 && files.trustsAs(loaded.files, settings);
     }
@@ -417,7 +417,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                         PeerTrust.sessionKey(server, expected),
                         !settings.noReuse() && !settings.noTickets());
         if (sent != null) {
-            EngineFacts.askFor(handler.engine(), sent);
+            EngineFacts.sendServerName(handler.engine(), sent);
         }
         if (settings.noTickets()) {
             EngineFacts.withoutTickets(handler.engine());
@@ -426,14 +426,14 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /** Returns the TLS settings for a server's checks. */
-    public CheckTls checking(Server server) {
+    public CheckTls forChecks(Server server) {
         TlsClient settings = server.anyTls();
         CheckTls own = settings == null ? null : ofChecks.get(settings);
         return own == null ? unverified() : own;
     }
 
     /** Returns the TLS settings for other blocking clients, or null if one of their files was deleted. */
-    public @Nullable CheckTls blocking(TlsClient settings) {
+    public @Nullable CheckTls forBlockingClient(TlsClient settings) {
         return ofChecks.get(settings);
     }
 

@@ -21,7 +21,7 @@ public final class OcspCommands {
     }
 
     /** Runs {@code show ssl ocsp-response [ID]}. */
-    public String show(List<String> rest) {
+    public String show(List<String> arguments) {
         SortedMap<String, String> listed = new TreeMap<>();
         for (PemBundle bundle : running.get().files().certificates().values()) {
             CertificateID id = bundle.stapling().id(bundle.certificates());
@@ -29,7 +29,7 @@ public final class OcspCommands {
                 continue;
             }
             String key = bundle.stapling().key(bundle.certificates());
-            if (!rest.isEmpty() && key.equalsIgnoreCase(rest.getFirst())) {
+            if (!arguments.isEmpty() && key.equalsIgnoreCase(arguments.getFirst())) {
                 return details(bundle.stapling().response());
             }
             listed.put(
@@ -37,7 +37,7 @@ public final class OcspCommands {
                     "Certificate ID key : %s\n Certificate ID:\n%s"
                             .formatted(key, OcspResponse.text(id).indent(3)));
         }
-        return rest.isEmpty()
+        return arguments.isEmpty()
                 ? "# Certificate IDs\n" + String.join("", listed.values())
                 : "Certificate ID does not match any certificate.\n";
     }
@@ -45,26 +45,26 @@ public final class OcspCommands {
     static String details(@Nullable OcspResponse response) {
         try {
             return response == null ? "" : response.text();
-        } catch (GeneralSecurityException damaged) {
-            return damaged.getMessage() + "\n";
+        } catch (GeneralSecurityException malformed) {
+            return malformed.getMessage() + "\n";
         }
     }
 
     /** Runs {@code set ssl ocsp-response}, with the base64 data as an argument or a payload. */
-    public String set(List<String> rest, @Nullable String payload) {
-        String base64 = payload == null ? String.join("", rest) : payload.replaceAll("\\s", "");
+    public String set(List<String> arguments, @Nullable String payload) {
+        String base64 = payload == null ? String.join("", arguments) : payload.replaceAll("\\s", "");
         if (base64.isEmpty()) {
             return "'set ssl ocsp-response' expects response in base64 encoding.\n";
         }
         byte[] der;
         try {
             der = Base64.getDecoder().decode(base64);
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException malformed) {
             return "'set ssl ocsp-response' received invalid base64 encoded response.\n";
         }
-        String trouble =
+        String error =
                 running.get().attempt(now -> stapled(now, OcspResponse.parse(der, Instant.now())));
-        return trouble == null ? "OCSP Response updated!\n" : trouble.strip() + ".\n";
+        return error == null ? "OCSP Response updated!\n" : error.strip() + ".\n";
     }
 
     private static TlsFiles stapled(TlsFiles files, OcspResponse response)

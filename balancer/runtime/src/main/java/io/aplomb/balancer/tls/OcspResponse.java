@@ -58,8 +58,8 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
                 return basic;
             }
             throw new GeneralSecurityException("Failed to get basic response from OCSP Response");
-        } catch (IOException | OCSPException | RuntimeException damaged) {
-            throw new GeneralSecurityException("Unable to parse OCSP response", damaged);
+        } catch (IOException | OCSPException | RuntimeException malformed) {
+            throw new GeneralSecurityException("Unable to parse OCSP response", malformed);
         }
     }
 
@@ -147,7 +147,7 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
                         .collect(Collectors.joining(", "));
     }
 
-    private static String hex(byte[] octets) {
-        return HexFormat.of().withUpperCase().formatHex(octets);
+    private static String hex(byte[] bytes) {
+        return HexFormat.of().withUpperCase().formatHex(bytes);
     }
 }

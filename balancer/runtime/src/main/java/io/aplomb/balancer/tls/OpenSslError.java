@@ -48,7 +48,7 @@ enum OpenSslError {
 
     /** Classifies a failure. Returns empty if it is not a TLS error, as when the peer simply disconnects. */
     static Optional<OpenSslError> of(@Nullable Throwable failed) {
-        Optional<RejectedCertificate> rejected = RejectedCertificate.behind(failed);
+        Optional<RejectedCertificate> rejected = RejectedCertificate.findIn(failed);
         if (rejected.isPresent()) {
             return rejected.map(RejectedCertificate::reason);
         }

@@ -45,11 +45,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
         this.verifyHost = verifyHost;
     }
 
-    static PeerTrust inClients(Trust trust, ClientVerification clients, List<String> curves) {
+    static PeerTrust forClients(Trust trust, ClientVerification clients, List<String> curves) {
         return new PeerTrust(trust, clients, null, clients.maxDepth(), curves);
     }
 
-    static TrustManager inServers(TlsClient settings, TlsFiles files)
+    static TrustManager forServers(TlsClient settings, TlsFiles files)
             throws GeneralSecurityException {
         return settings.verify()
                 ? new PeerTrust(
@@ -71,7 +71,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         return !clients.ignoredAbove().isEmpty() || !clients.ignoredAtLeaf().isEmpty();
     }
 
-    Verification ofClient(List<X509Certificate> sent) {
+    Verification verifyClient(List<X509Certificate> sent) {
         return verify(sent, ChainVerifier.Purpose.CLIENT);
     }
 
@@ -81,23 +81,23 @@ final class PeerTrust extends X509ExtendedTrustManager {
         if (found.path().size() - 2 <= maxDepth) {
             return found;
         }
-        List<Verification.Fault> faults = new ArrayList<>(found.faults());
-        faults.addFirst(new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
-        return new Verification(found.path(), List.copyOf(faults));
+        List<Verification.Violation> violations = new ArrayList<>(found.violations());
+        violations.addFirst(new Verification.Violation(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
+        return new Verification(found.path(), List.copyOf(violations));
     }
 
     @Override
     public void checkClientTrusted(
             X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
-        Verification found = ofClient(List.of(chain));
-        List<Verification.Fault> seen = new ArrayList<>();
-        for (Verification.Fault fault : found.faults()) {
-            seen.add(fault);
-            if (!clients.ignores(fault.code(), fault.depth())) {
+        Verification found = verifyClient(List.of(chain));
+        List<Verification.Violation> seen = new ArrayList<>();
+        for (Verification.Violation violation : found.violations()) {
+            seen.add(violation);
+            if (!clients.ignores(violation.code(), violation.depth())) {
                 throw new RejectedCertificate(
-                                fault.error().name(),
-                                fault.depth() == 0
+                                violation.error().name(),
+                                violation.depth() == 0
                                         ? TlsFailure.CLIENT_CERTIFICATE
                                         : TlsFailure.CLIENT_CHAIN,
                                 new Verification(found.path(), seen),
@@ -105,13 +105,13 @@ final class PeerTrust extends X509ExtendedTrustManager {
                         .withAlert();
             }
         }
-        if (engine != null && isOnForeignCurve(chain[0]) && !EngineFacts.isTls13(engine)) {
+        if (engine != null && usesDisallowedCurve(chain[0]) && !EngineFacts.isTls13(engine)) {
             throw RejectedCertificate.wrongCurve(found);
         }
     }
 
     /** OpenSSL applies {@code curves} to certificates too; BoringSSL applies it only to the key exchange. */
-    private boolean isOnForeignCurve(X509Certificate certificate) {
+    private boolean usesDisallowedCurve(X509Certificate certificate) {
         return !curves.isEmpty()
                 && certificate.getPublicKey() instanceof ECKey key
                 && !curves.contains("secp" + key.getParams().getOrder().bitLength() + "r1");
@@ -160,11 +160,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
             throws CertificateException {
         Verification found = verify(List.of(chain), ChainVerifier.Purpose.SERVER);
-        if (!found.faults().isEmpty()) {
+        if (!found.violations().isEmpty()) {
             throw new RejectedCertificate(
-                            found.faults().getFirst().error().name(),
+                            found.violations().getFirst().error().name(),
                             TlsFailure.HANDSHAKE,
-                            new Verification(found.path(), found.faults().subList(0, 1)),
+                            new Verification(found.path(), found.violations().subList(0, 1)),
                             engine)
                     .withAlert();
         }
@@ -180,6 +180,6 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return trust.named().toArray(X509Certificate[]::new);
+        return trust.advertised().toArray(X509Certificate[]::new);
     }
 }

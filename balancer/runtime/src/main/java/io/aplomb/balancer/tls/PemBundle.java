@@ -84,7 +84,7 @@ record PemBundle(
 
     /** Verifies that the key matches the certificate and returns this bundle. @param file the file name for the error message @throws GeneralSecurityException if the key is missing or does not match */
     PemBundle checked(String file) throws GeneralSecurityException {
-        if (key == null || !KeyFit.fits(key, certificates.getFirst())) {
+        if (key == null || !KeyMatch.matches(key, certificates.getFirst())) {
             throw new GeneralSecurityException(
                     "inconsistencies between private key and certificate loaded '" + file + "'.");
         }

@@ -15,7 +15,7 @@ final class RecordSizes extends ChannelOutboundHandlerAdapter {
     private static final int FULL_RECORD_BYTES = 16_384;
 
     /** After this many bytes, the congestion window holds full records. */
-    private static final int BEGINNING_BYTES = 3 * FULL_RECORD_BYTES;
+    private static final int INITIAL_BYTES = 3 * FULL_RECORD_BYTES;
 
     private final int smallBytes;
     private final int largeBytes;
@@ -49,7 +49,7 @@ final class RecordSizes extends ChannelOutboundHandlerAdapter {
             if (idleNs > 0 && nowNs - sentAtNs >= idleNs) {
                 sentBytes = 0;
             }
-            limit.accept(sentBytes < BEGINNING_BYTES ? smallBytes : largeBytes);
+            limit.accept(sentBytes < INITIAL_BYTES ? smallBytes : largeBytes);
             sentBytes += unflushedBytes;
             unflushedBytes = 0;
             sentAtNs = nowNs;

@@ -49,15 +49,15 @@ final class RejectedCertificate extends CertificateException {
 
     /** Wraps this exception in the form from which BoringSSL derives the alert to send. */
     CertificateException withAlert() {
-        VerifyError error = verification.faults().getLast().error();
+        VerifyError error = verification.violations().getLast().error();
         // The only error for which BoringSSL has a different code.
-        VerifyError told =
+        VerifyError reported =
                 error == VerifyError.INVALID_CA ? VerifyError.UNABLE_TO_GET_ISSUER_CERT : error;
-        return new OpenSslCertificateException(getMessage(), this, told.code());
+        return new OpenSslCertificateException(getMessage(), this, reported.code());
     }
 
     /** Finds an exception of this type in a failure's cause chain. */
-    static Optional<RejectedCertificate> behind(@Nullable Throwable failed) {
+    static Optional<RejectedCertificate> findIn(@Nullable Throwable failed) {
         return TlsFailure.causes(failed)
                 .filter(RejectedCertificate.class::isInstance)
                 .map(RejectedCertificate.class::cast)

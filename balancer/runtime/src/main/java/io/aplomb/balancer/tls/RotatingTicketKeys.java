@@ -21,7 +21,7 @@ final class RotatingTicketKeys implements TicketKeys {
 
     private final SecureRandom random = new SecureRandom();
     private final Duration lifetime;
-    private final NavigableMap<Instant, Bytes> byBirth = new TreeMap<>();
+    private final NavigableMap<Instant, Bytes> byCreationTime = new TreeMap<>();
 
     RotatingTicketKeys(Duration lifetime) {
         this.lifetime = lifetime;
@@ -33,12 +33,12 @@ final class RotatingTicketKeys implements TicketKeys {
 
     @Override
     public synchronized List<Bytes> at(Instant now) {
-        byBirth.headMap(now.minus(lifetime), true).clear();
-        if (byBirth.higherKey(now.minusMillis(lifetime.toMillis() / KEYS_PER_LIFETIME)) == null) {
+        byCreationTime.headMap(now.minus(lifetime), true).clear();
+        if (byCreationTime.higherKey(now.minusMillis(lifetime.toMillis() / KEYS_PER_LIFETIME)) == null) {
             byte[] key = new byte[KEY_BYTES];
             random.nextBytes(key);
-            byBirth.put(now, Bytes.of(key));
+            byCreationTime.put(now, Bytes.of(key));
         }
-        return List.copyOf(byBirth.descendingMap().values());
+        return List.copyOf(byCreationTime.descendingMap().values());
     }
 }

@@ -19,25 +19,25 @@ public final class SecretFile {
     /** Atomically replaces the file's contents, readable only by the owner (mode 600). If the file is a symbolic link, its target is replaced. */
     public static void write(Path file, String text) throws IOException {
         Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-        Path folder = real.getParent();
-        Path fresh =
+        Path directory = real.getParent();
+        Path temporary =
                 Files.createTempFile(
-                        folder,
+                        directory,
                         "." + real.getFileName(),
                         ".new",
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rw-------")));
         try {
-            try (FileChannel out = FileChannel.open(fresh, Set.of(StandardOpenOption.WRITE))) {
-                ByteBuffer octets = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
-                while (octets.hasRemaining()) {
-                    out.write(octets);
+            try (FileChannel out = FileChannel.open(temporary, Set.of(StandardOpenOption.WRITE))) {
+                ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+                while (bytes.hasRemaining()) {
+                    out.write(bytes);
                 }
                 out.force(true);
             }
-            Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
         }
     }
 }

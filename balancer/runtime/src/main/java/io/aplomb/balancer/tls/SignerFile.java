@@ -64,9 +64,9 @@ final class SignerFile {
                                 .getPrivateKeyInfo();
                 case null, default -> throw new IOException("no encrypted key");
             };
-        } catch (IOException | PKCSException | OperatorCreationException wrong) {
+        } catch (IOException | PKCSException | OperatorCreationException failure) {
             throw new GeneralSecurityException(
-                    "'ca-sign-pass' does not open the key in " + signer.file(), wrong);
+                    "'ca-sign-pass' does not open the key in " + signer.file(), failure);
         }
     }
 }

@@ -61,7 +61,7 @@ final class Site {
         this.ticketKeys = ticketKeys;
         this.versions = TlsParameters.versions(negotiation.minVersion(), negotiation.maxVersion());
         this.trust =
-                PeerTrust.inClients(
+                PeerTrust.forClients(
                         plan.trust(),
                         plan.settings().clients(),
                         TlsParameters.standardCurves(negotiation));
@@ -108,7 +108,7 @@ final class Site {
     }
 
     /** Returns a site with the same settings and a generated certificate. */
-    Site showing(PemBundle identity) throws IOException, GeneralSecurityException {
+    Site withIdentity(PemBundle identity) throws IOException, GeneralSecurityException {
         return new Site(new Plan(identity, plan.settings(), plan.trust()), tuning, ticketKeys);
     }
 
@@ -117,15 +117,15 @@ final class Site {
         if (ticketKeys != null && !ticketKeys.at(now).equals(installedKeys)) {
             install(ticketKeys, now);
         }
-        boolean modern = hello.version(versions).equals(JdkParameters.TLS_1_3);
+        boolean tls13 = hello.version(versions).equals(JdkParameters.TLS_1_3);
         SslHandler handler =
-                restricted != null && modern
+                restricted != null && tls13
                         ? restricted.newHandler(allocator)
                         : context.newHandler(allocator);
         handler.setHandshakeTimeoutMillis(0); // Bounded by 'timeout client'.
         // In TLS 1.3, tickets replace the session cache. Their key cannot decrypt recorded
         // traffic, because each resumption has its own key exchange (RFC 8446 section 4.2.9).
-        if (ticketKeys == null || (plan.settings().noTickets() && !modern)) {
+        if (ticketKeys == null || (plan.settings().noTickets() && !tls13)) {
             EngineFacts.withoutTickets(handler.engine());
         }
         if (handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {
@@ -133,7 +133,7 @@ final class Site {
                 engine.setOcspResponse(staple.der().toArray());
             }
             if (keyLog != null) {
-                keyLog.follow(engine.sslPointer(), handler, facts);
+                keyLog.register(engine.sslPointer(), handler, facts);
             }
         }
         return handler;

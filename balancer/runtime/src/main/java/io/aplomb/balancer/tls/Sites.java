@@ -24,50 +24,50 @@ final class Sites {
     private final @Nullable GeneratedCertificates generated;
 
     /** Whether files changed at run time, so that connected clients were accepted under different policies. */
-    private final boolean termsChanged;
+    private final boolean policyChanged;
 
     private record Named(Site site, List<String> filters) {}
 
     /** The requirements that a handshake places on a client. */
-    private record Terms(
+    private record ClientPolicy(
             TlsServer.ClientVerification clients, TlsServer.Negotiation negotiation, Trust trust) {
-        static Terms of(Site site) {
+        static ClientPolicy of(Site site) {
             Site.Plan plan = site.plan();
-            return new Terms(
+            return new ClientPolicy(
                     plan.settings().clients(), plan.settings().negotiation(), plan.trust());
         }
     }
 
-    /** Builds the sites. @param former the same line's sites before files changed; unchanged ones keep their sessions */
+    /** Builds the sites. @param previous the same line's sites before files changed; unchanged ones keep their sessions */
     Sites(
             TlsServer settings,
             TlsFiles files,
             TlsTuning tuning,
             @Nullable TicketKeys keys,
-            @Nullable Sites former)
+            @Nullable Sites previous)
             throws IOException, GeneralSecurityException {
         strict = settings.strictSni();
         for (CertificateList.Entry entry : files.entries(settings)) {
-            add(siteOf(files.plan(settings, entry), tuning, keys, former), entry.filters());
+            add(siteOf(files.plan(settings, entry), tuning, keys, previous), entry.filters());
         }
         // As in HAProxy, the versions on a crt-list line apply only to that line's names.
         for (int i = 0; i < defaults.size() && !strict; i++) {
             Site.Plan plan = defaults.get(i).plan().withVersionsOf(settings.negotiation());
-            defaults.set(i, siteOf(plan, tuning, keys, former));
+            defaults.set(i, siteOf(plan, tuning, keys, previous));
         }
         if (defaults.isEmpty() && !strict) {
             throw new GeneralSecurityException("no certificate: 'ssl' needs 'crt FILE'");
         }
-        termsChanged = former != null && !admitsAs(former);
-        if (former != null && former.generated != null && former.defaults.equals(defaults)) {
-            generated = former.generated;
+        policyChanged = previous != null && !admitsAs(previous);
+        if (previous != null && previous.generated != null && previous.defaults.equals(defaults)) {
+            generated = previous.generated;
         } else if (settings.signer() == null || defaults.isEmpty()) {
             generated = null;
         } else {
             PemBundle signer =
-                    former == null || former.generated == null
+                    previous == null || previous.generated == null
                             ? SignerFile.read(settings.signer())
-                            : former.generated.signer();
+                            : previous.generated.signer();
             generated =
                     new GeneratedCertificates(
                             signer, defaults.getFirst(), tuning.generatedCertificates());
@@ -75,54 +75,54 @@ final class Sites {
     }
 
     private Site siteOf(
-            Site.Plan plan, TlsTuning tuning, @Nullable TicketKeys keys, @Nullable Sites former)
+            Site.Plan plan, TlsTuning tuning, @Nullable TicketKeys keys, @Nullable Sites previous)
             throws IOException, GeneralSecurityException {
-        Site known = byPlan.getOrDefault(plan, former == null ? null : former.byPlan.get(plan));
+        Site known = byPlan.getOrDefault(plan, previous == null ? null : previous.byPlan.get(plan));
         Site site = known == null ? new Site(plan, tuning, keys) : known;
         byPlan.put(plan, site);
         return site;
     }
 
     private void add(Site site, List<String> filters) {
-        List<String> own = CertificateNames.hosts(site.certificate());
+        List<String> hosts = CertificateNames.hosts(site.certificate());
         Named named =
                 new Named(
                         site,
                         filters.stream().map(filter -> filter.toLowerCase(Locale.ROOT)).toList());
-        for (String name : filters.isEmpty() ? own : named.filters) {
+        for (String name : filters.isEmpty() ? hosts : named.filters) {
             if (!name.startsWith("!")) {
                 byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(named);
             }
         }
         // The defaults are the first certificate and its counterparts with other key types.
         Site first = defaults.isEmpty() ? site : defaults.getFirst();
-        if (own.equals(CertificateNames.hosts(first.certificate()))
+        if (hosts.equals(CertificateNames.hosts(first.certificate()))
                 && site.plan().settings().equals(first.plan().settings())) {
             defaults.add(site);
         }
     }
 
     /** Returns whether every client that the previous sites accepted also meets this policy. Renewed certificates do not matter. */
-    boolean admitsAs(Sites former) {
-        Set<Terms> terms = termsOf(byPlan.values());
-        if (former.termsChanged
-                || strict != former.strict
-                || !terms.equals(termsOf(former.byPlan.values()))) {
+    boolean admitsAs(Sites previous) {
+        Set<ClientPolicy> policies = policiesOf(byPlan.values());
+        if (previous.policyChanged
+                || strict != previous.strict
+                || !policies.equals(policiesOf(previous.byPlan.values()))) {
             return false;
         }
-        if (terms.size() == 1) {
-            return !strict || termsByName().entrySet().containsAll(former.termsByName().entrySet());
+        if (policies.size() == 1) {
+            return !strict || policiesByName().entrySet().containsAll(previous.policiesByName().entrySet());
         }
-        return termsOf(defaults).equals(termsOf(former.defaults))
-                && termsByName().equals(former.termsByName());
+        return policiesOf(defaults).equals(policiesOf(previous.defaults))
+                && policiesByName().equals(previous.policiesByName());
     }
 
-    private static Set<Terms> termsOf(Collection<Site> sites) {
-        return sites.stream().map(Terms::of).collect(Collectors.toSet());
+    private static Set<ClientPolicy> policiesOf(Collection<Site> sites) {
+        return sites.stream().map(ClientPolicy::of).collect(Collectors.toSet());
     }
 
-    private Map<String, List<Map.Entry<List<String>, Terms>>> termsByName() {
-        Map<String, List<Map.Entry<List<String>, Terms>>> all = new HashMap<>();
+    private Map<String, List<Map.Entry<List<String>, ClientPolicy>>> policiesByName() {
+        Map<String, List<Map.Entry<List<String>, ClientPolicy>>> all = new HashMap<>();
         byName.forEach(
                 (name, sites) ->
                         all.put(
@@ -132,7 +132,7 @@ final class Sites {
                                                 named ->
                                                         Map.entry(
                                                                 named.filters,
-                                                                Terms.of(named.site)))
+                                                                ClientPolicy.of(named.site)))
                                         .toList()));
         return all;
     }
@@ -140,18 +140,18 @@ final class Sites {
     /** Selects the site for a ClientHello, or returns null to reject the handshake. */
     @Nullable Site choose(ClientHello hello) {
         String host = hello.host();
-        List<Site> fitting = new ArrayList<>();
-        byName.getOrDefault(host, List.of()).forEach(named -> fitting.add(named.site));
+        List<Site> matching = new ArrayList<>();
+        byName.getOrDefault(host, List.of()).forEach(named -> matching.add(named.site));
         for (Named named : byName.getOrDefault(CertificateNames.wildcardOf(host), List.of())) {
             if (!named.filters.contains("!" + host)) {
-                fitting.add(named.site);
+                matching.add(named.site);
             }
         }
-        if (!fitting.isEmpty()) {
-            return byKeyType(fitting, hello);
+        if (!matching.isEmpty()) {
+            return byKeyType(matching, hello);
         }
-        Site made = generated == null ? null : generated.siteFor(host);
-        return made != null || strict ? made : byKeyType(defaults, hello);
+        Site generatedSite = generated == null ? null : generated.siteFor(host);
+        return generatedSite != null || strict ? generatedSite : byKeyType(defaults, hello);
     }
 
     private static Site byKeyType(List<Site> sites, ClientHello hello) {
@@ -159,7 +159,7 @@ final class Sites {
             return sites.getFirst();
         }
         return sites.stream()
-                .filter(site -> site.isEcdsa() && hello.takesEcdsa(site.versions()))
+                .filter(site -> site.isEcdsa() && hello.supportsEcdsa(site.versions()))
                 .findFirst()
                 .or(() -> sites.stream().filter(site -> !site.isEcdsa()).findFirst())
                 .orElse(sites.getFirst());

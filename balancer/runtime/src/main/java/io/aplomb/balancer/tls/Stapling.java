@@ -33,21 +33,21 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         if (!wanted || chain.isEmpty()) {
             return null;
         }
-        X509Certificate own = chain.getFirst();
-        X509Certificate above =
+        X509Certificate leaf = chain.getFirst();
+        X509Certificate issuerCertificate =
                 Stream.concat(chain.stream(), Stream.ofNullable(issuer))
-                        .filter(each -> ChainVerifier.isNamedBy(each, own))
+                        .filter(each -> ChainVerifier.isNamedBy(each, leaf))
                         .findFirst()
                         .orElse(null);
         try {
-            return above == null
+            return issuerCertificate == null
                     ? null
                     : new CertificateID(
                             new JcaDigestCalculatorProviderBuilder()
                                     .build()
                                     .get(CertificateID.HASH_SHA1),
-                            new JcaX509CertificateHolder(above),
-                            own.getSerialNumber());
+                            new JcaX509CertificateHolder(issuerCertificate),
+                            leaf.getSerialNumber());
         } catch (OCSPException
                 | OperatorCreationException
                 | CertificateEncodingException impossible) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads TLS and configuration files, and caches those that root read at startup and the configured {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy is used only if permission is denied, and never if the file is known to have been replaced. During a {@link Renewal}, the privileged process refreshes the copies; during a {@link FileSurvey}, this process is the privileged one. <p>Static, because privileges apply to the whole process. Thread-safe. */
+/** Reads TLS and configuration files, and caches those that root read at startup and the configured {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy is used only if permission is denied, and never if the file is known to have been replaced. During a {@link PrivilegedFileRefresh}, the privileged process refreshes the copies; during a {@link PrivilegedFileCollector}, this process is the privileged one. <p>Static, because privileges apply to the whole process. Thread-safe. */
 public final class StartupFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupFiles.class);
@@ -34,13 +34,13 @@ public final class StartupFiles {
     private static final Set<Path> UNCHECKED = ConcurrentHashMap.newKeySet();
 
     /** Paths whose copies came from the privileged process after startup. */
-    private static final Set<Path> HANDED = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> RECEIVED = ConcurrentHashMap.newKeySet();
 
     private static volatile boolean starting = true;
 
     private record Copy<T>(FileStamp stamp, T content) {}
 
-    private interface Reading<T> {
+    private interface PathReader<T> {
         T of(Path path) throws IOException;
     }
 
@@ -67,8 +67,8 @@ public final class StartupFiles {
     }
 
     private static boolean isReachable(Path file) throws IOException {
-        for (Path above = file.getParent(); above != null; above = above.getParent()) {
-            if (!Files.getPosixFilePermissions(above)
+        for (Path parent = file.getParent(); parent != null; parent = parent.getParent()) {
+            if (!Files.getPosixFilePermissions(parent)
                     .contains(PosixFilePermission.OTHERS_EXECUTE)) {
                 return false;
             }
@@ -112,46 +112,46 @@ public final class StartupFiles {
     }
 
     /** Replaces a cached copy with the entry from the privileged process. */
-    static synchronized void adopt(Path path, Handout.Entry entry) {
-        if (entry instanceof Handout.Withheld) {
+    static synchronized void adopt(Path path, PrivilegedFileSet.Entry entry) {
+        if (entry instanceof PrivilegedFileSet.Withheld) {
             return;
         }
         close(path);
         // The file watcher polls concurrently, so replace the copy without removing it first.
-        if (entry instanceof Handout.File(FileStamp stamp, Bytes content)) {
+        if (entry instanceof PrivilegedFileSet.File(FileStamp stamp, Bytes content)) {
             FILES.put(path, new Copy<>(stamp, content));
         } else {
             FILES.remove(path);
         }
-        if (entry instanceof Handout.Directory(FileStamp stamp, List<Path> names)) {
+        if (entry instanceof PrivilegedFileSet.Directory(FileStamp stamp, List<Path> names)) {
             DIRECTORIES.put(path, new Copy<>(stamp, names));
         } else {
             DIRECTORIES.remove(path);
         }
-        HANDED.add(path);
+        RECEIVED.add(path);
         UNCHECKED.remove(path);
     }
 
-    static synchronized void forgetHandedExcept(Set<Path> needed) {
-        Predicate<Path> outdated = path -> HANDED.contains(path) && !needed.contains(path);
+    static synchronized void discardReceivedExcept(Set<Path> needed) {
+        Predicate<Path> outdated = path -> RECEIVED.contains(path) && !needed.contains(path);
         FILES.keySet().removeIf(outdated);
         DIRECTORIES.keySet().removeIf(outdated);
-        HANDED.retainAll(needed);
+        RECEIVED.retainAll(needed);
     }
 
     /** Asks the privileged process for an unreadable path, unless its copy is known to be current. */
-    private static void renew(Path path) {
-        if (!Renewal.CURRENT.isBound() || Files.isReadable(path) || Files.notExists(path)) {
+    private static void requestIfStale(Path path) {
+        if (!PrivilegedFileRefresh.CURRENT.isBound() || Files.isReadable(path) || Files.notExists(path)) {
             return;
         }
         Copy<?> copy = copyOf(path);
         if (copy == null || !copy.stamp().equals(FileStamp.of(path))) {
-            Renewal.CURRENT.get().ask(key(path));
+            PrivilegedFileRefresh.CURRENT.get().request(key(path));
         }
     }
 
-    private static boolean isVouchedFor(Path path) {
-        return Renewal.CURRENT.isBound() && Renewal.CURRENT.get().vouchesFor(key(path));
+    private static boolean isConfirmed(Path path) {
+        return PrivilegedFileRefresh.CURRENT.isBound() && PrivilegedFileRefresh.CURRENT.get().isConfirmed(key(path));
     }
 
     private static @Nullable Copy<?> copyOf(Path path) {
@@ -160,46 +160,46 @@ public final class StartupFiles {
     }
 
     /** Returns whether a file has a cached copy and is not known to have been deleted. */
-    private static boolean has(Path file) {
-        renew(file);
+    private static boolean hasCopy(Path file) {
+        requestIfStale(file);
         return FILES.containsKey(key(file)) && !Files.notExists(file);
     }
 
     /** Returns whether a configured file can be read, directly or from its cached copy. */
     public static boolean isReadable(Path file) {
-        return FileSurvey.CURRENT.isBound()
-                ? FileSurvey.CURRENT.get().isReadable(file)
-                : Files.isReadable(file) || has(file);
+        return PrivilegedFileCollector.CURRENT.isBound()
+                ? PrivilegedFileCollector.CURRENT.get().isReadable(file)
+                : Files.isReadable(file) || hasCopy(file);
     }
 
     /** Returns whether the path is a directory, or was one when it was last accessible. */
     public static boolean isDirectory(Path path) {
-        if (FileSurvey.CURRENT.isBound()) {
-            return FileSurvey.CURRENT.get().isDirectory(path);
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().isDirectory(path);
         }
         if (Files.exists(path)) {
             return Files.isDirectory(path);
         }
-        renew(path);
+        requestIfStale(path);
         return DIRECTORIES.containsKey(key(path)) && !Files.notExists(path);
     }
 
     static boolean exists(Path file) {
-        return FileSurvey.CURRENT.isBound()
-                ? FileSurvey.CURRENT.get().exists(file)
-                : Files.exists(file) || has(file);
+        return PrivilegedFileCollector.CURRENT.isBound()
+                ? PrivilegedFileCollector.CURRENT.get().exists(file)
+                : Files.exists(file) || hasCopy(file);
     }
 
     /** Reads a file without using a possibly stale copy. Does not cache it at startup. */
     public static byte[] current(Path file) throws IOException {
-        if (FileSurvey.CURRENT.isBound()) {
-            return FileSurvey.CURRENT.get().bytes(file);
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().bytes(file);
         }
         try {
             return Files.readAllBytes(file);
         } catch (AccessDeniedException denied) {
-            renew(file);
-            if (Files.exists(file) || isVouchedFor(file)) {
+            requestIfStale(file);
+            if (Files.exists(file) || isConfirmed(file)) {
                 return bytes(file);
             }
             throw denied;
@@ -208,11 +208,11 @@ public final class StartupFiles {
 
     /** Reads a file, falling back to its cached copy if permission is denied. */
     public static byte[] bytes(Path file) throws IOException {
-        if (FileSurvey.CURRENT.isBound()) {
-            return FileSurvey.CURRENT.get().bytes(file);
+        if (PrivilegedFileCollector.CURRENT.isBound()) {
+            return PrivilegedFileCollector.CURRENT.get().bytes(file);
         }
         if (!Files.isReadable(file)) {
-            renew(file);
+            requestIfStale(file);
             refresh(key(file));
         }
         return read(file, FILES, path -> Bytes.of(Files.readAllBytes(path))).toArray();
@@ -241,17 +241,17 @@ public final class StartupFiles {
 
     /** Returns the regular files of a directory in name order. */
     public static List<Path> list(Path directory) throws IOException {
-        renew(directory);
+        requestIfStale(directory);
         List<Path> names =
-                FileSurvey.CURRENT.isBound()
-                        ? FileSurvey.CURRENT.get().names(directory)
+                PrivilegedFileCollector.CURRENT.isBound()
+                        ? PrivilegedFileCollector.CURRENT.get().names(directory)
                         : read(directory, DIRECTORIES, StartupFiles::names);
         return names.stream().map(directory::resolve).toList();
     }
 
     private static List<Path> names(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(entry -> Files.isRegularFile(entry) || has(entry))
+            return entries.filter(entry -> Files.isRegularFile(entry) || hasCopy(entry))
                     .map(Path::getFileName)
                     .sorted()
                     .toList();
@@ -267,11 +267,11 @@ public final class StartupFiles {
                 : now;
     }
 
-    private static <T> T read(Path path, Map<Path, Copy<T>> copies, Reading<T> reading)
+    private static <T> T read(Path path, Map<Path, Copy<T>> copies, PathReader<T> reader)
             throws IOException {
         FileStamp now = FileStamp.of(path);
         try {
-            T content = reading.of(path);
+            T content = reader.of(path);
             if (starting) {
                 copies.put(key(path), new Copy<>(now, content));
             } else {
@@ -283,10 +283,10 @@ public final class StartupFiles {
             Copy<T> copy = copies.get(key(path));
             if (copy == null) {
                 boolean missing =
-                        Renewal.CURRENT.isBound() && Renewal.CURRENT.get().knowsMissing(key(path));
+                        PrivilegedFileRefresh.CURRENT.isBound() && PrivilegedFileRefresh.CURRENT.get().isKnownMissing(key(path));
                 throw missing ? new NoSuchFileException(path.toString()) : denied;
             }
-            if (isVouchedFor(path)) {
+            if (isConfirmed(path)) {
                 return copy.content();
             }
             if (now.equals(FileStamp.ABSENT)) {

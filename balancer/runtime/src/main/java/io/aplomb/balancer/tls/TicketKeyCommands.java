@@ -16,17 +16,17 @@ public final class TicketKeyCommands {
     }
 
     /** Runs {@code show tls-keys [#ID|FILE|*]}. */
-    public String show(List<String> rest) {
+    public String show(List<String> arguments) {
         List<TicketKeyFile> files = running.get().ticketKeyFiles();
-        boolean all = rest.isEmpty() || rest.getFirst().equals("*");
-        int wanted = all ? -1 : find(files, rest.getFirst());
+        boolean all = arguments.isEmpty() || arguments.getFirst().equals("*");
+        int wanted = all ? -1 : find(files, arguments.getFirst());
         if (!all && wanted < 0) {
             return "'show tls-keys' unable to locate referenced filename\n";
         }
-        StringBuilder out = new StringBuilder(rest.isEmpty() ? "# id (file)\n" : "# id secret\n");
+        StringBuilder out = new StringBuilder(arguments.isEmpty() ? "# id (file)\n" : "# id secret\n");
         for (int id = 0; id < files.size(); id++) {
             TicketKeyFile file = files.get(id);
-            if (rest.isEmpty()) {
+            if (arguments.isEmpty()) {
                 out.append("%d (%s)\n".formatted(id, file.name()));
             } else if (all || id == wanted) {
                 out.append("# %d (%s)\n".formatted(id, file.name()));
@@ -45,16 +45,16 @@ public final class TicketKeyCommands {
     }
 
     /** Runs {@code set ssl tls-key #ID|FILE KEY}. */
-    public String set(List<String> rest) {
-        if (rest.size() < 2) {
+    public String set(List<String> arguments) {
+        if (arguments.size() < 2) {
             return "'set ssl tls-key' expects a filename and the new TLS key in base64 encoding.\n";
         }
         List<TicketKeyFile> files = running.get().ticketKeyFiles();
-        int id = find(files, rest.getFirst());
+        int id = find(files, arguments.getFirst());
         if (id < 0) {
             return "'set ssl tls-key' unable to locate referenced filename\n";
         }
-        Bytes key = TicketKeyFile.decode(rest.get(1));
+        Bytes key = TicketKeyFile.decode(arguments.get(1));
         if (key == null) {
             return "'set ssl tls-key' received invalid base64 encoded TLS key.\n";
         }

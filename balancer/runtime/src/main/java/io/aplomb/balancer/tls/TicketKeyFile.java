@@ -49,7 +49,7 @@ final class TicketKeyFile implements TicketKeys {
     static @Nullable Bytes decode(String base64) {
         try {
             return Bytes.of(Base64.getDecoder().decode(base64));
-        } catch (IllegalArgumentException damaged) {
+        } catch (IllegalArgumentException malformed) {
             return null;
         }
     }

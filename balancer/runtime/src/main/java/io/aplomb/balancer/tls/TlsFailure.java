@@ -30,7 +30,7 @@ public enum TlsFailure {
 
     /** Classifies an exception from the TLS engine. */
     public static TlsFailure of(Throwable failed) {
-        return RejectedCertificate.behind(failed)
+        return RejectedCertificate.findIn(failed)
                 .map(RejectedCertificate::failure)
                 .orElse(
                         causes(failed).anyMatch(ClosedChannelException.class::isInstance)

@@ -51,13 +51,13 @@ final class TlsFileReader {
     }
 
     /** Reads an ACME certificate, or creates a placeholder if it has not been issued yet. */
-    void read(AcmeCertificate awaited) throws IOException, GeneralSecurityException {
-        String file = awaited.file();
+    void read(AcmeCertificate acme) throws IOException, GeneralSecurityException {
+        String file = acme.file();
         if (StartupFiles.exists(Path.of(file))) {
             readCertificate(file);
         } else {
             stamp(file);
-            certificates.put(file, TemporaryCertificate.of(awaited.domains()));
+            certificates.put(file, TemporaryCertificate.of(acme.domains()));
         }
     }
 
@@ -107,17 +107,17 @@ final class TlsFileReader {
         }
     }
 
-    private interface Loading {
+    private interface BundleLoader {
         PemBundle bundle() throws IOException, GeneralSecurityException;
     }
 
-    /** Loads a file. During a {@link FileSurvey}, errors are ignored, because the proxy may be able to read a withheld file itself. */
-    private static void load(Map<String, PemBundle> loaded, String name, Loading loading)
+    /** Loads a file. During a {@link PrivilegedFileCollector}, errors are ignored, because the proxy may be able to read a withheld file itself. */
+    private static void load(Map<String, PemBundle> loaded, String name, BundleLoader loading)
             throws IOException, GeneralSecurityException {
         try {
             loaded.put(name, loading.bundle());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
-            if (!FileSurvey.CURRENT.isBound()) {
+            if (!PrivilegedFileCollector.CURRENT.isBound()) {
                 throw unusable;
             }
         }
@@ -126,7 +126,7 @@ final class TlsFileReader {
     /** Reads CA certificates from a file, from all files of a directory, or from the system trust store. */
     static PemBundle authorities(String name) throws IOException, GeneralSecurityException {
         if (name.equals(CertificateSearch.SYSTEM_CA)) {
-            return PemBundle.EMPTY.withChain(TrustedAuthorities.ofMachine());
+            return PemBundle.EMPTY.withChain(TrustedAuthorities.systemDefaults());
         }
         List<String> files =
                 StartupFiles.isDirectory(Path.of(name))

@@ -92,11 +92,11 @@ record TlsFiles(
 
     Site.Plan plan(TlsServer bind, CertificateList.Entry entry) throws GeneralSecurityException {
         TlsServer settings = entry.options().over(bind);
-        return new Site.Plan(shown(entry.file()), settings, trust(settings.clients()));
+        return new Site.Plan(presented(entry.file()), settings, trust(settings.clients()));
     }
 
     /** Returns a certificate with the chain that is presented to peers. */
-    PemBundle shown(String file) throws GeneralSecurityException {
+    PemBundle presented(String file) throws GeneralSecurityException {
         PemBundle bundle = certificates.get(file);
         if (bundle == null || bundle.certificates().isEmpty()) {
             throw new GeneralSecurityException("no certificate " + file);
@@ -141,7 +141,7 @@ record TlsFiles(
     private List<X509Certificate> authoritiesIn(@Nullable String file)
             throws GeneralSecurityException {
         return CertificateSearch.SYSTEM_CA.equals(file) && !authorities.containsKey(file)
-                ? TrustedAuthorities.ofMachine()
+                ? TrustedAuthorities.systemDefaults()
                 : loaded(authorities, file).certificates();
     }
 
@@ -164,7 +164,7 @@ record TlsFiles(
     /** Returns whether a server's client certificate and trust settings are the same as with the earlier files. */
     boolean sameAs(TlsFiles before, TlsClient settings) throws GeneralSecurityException {
         String own = settings.certificate();
-        return (own == null || shown(own).equals(before.shown(own))) && trustsAs(before, settings);
+        return (own == null || presented(own).equals(before.presented(own))) && trustsAs(before, settings);
     }
 
     /** Returns whether a server's trust settings are the same as with the earlier files. */

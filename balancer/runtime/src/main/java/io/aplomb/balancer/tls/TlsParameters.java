@@ -29,7 +29,7 @@ final class TlsParameters {
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES256:ALL:-ALL:";
 
     /** OpenSSL groups that often appear in curve lists but that BoringSSL lacks. */
-    private static final Pattern FOREIGN_GROUP = Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
+    private static final Pattern UNSUPPORTED_GROUP = Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
 
     private TlsParameters() {}
 
@@ -45,7 +45,7 @@ final class TlsParameters {
         if (negotiation.curves() != null) {
             String[] groups =
                     split(negotiation.curves()).stream()
-                            .filter(FOREIGN_GROUP.asMatchPredicate().negate())
+                            .filter(UNSUPPORTED_GROUP.asMatchPredicate().negate())
                             .toArray(String[]::new);
             if (groups.length == 0) {
                 throw new IllegalArgumentException(

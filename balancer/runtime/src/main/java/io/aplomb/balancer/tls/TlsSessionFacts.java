@@ -32,11 +32,11 @@ public final class TlsSessionFacts implements TlsFacts {
     private @Nullable Site site;
     private @Nullable String serverName;
     private @Nullable ClientOffer offer;
-    private boolean askedCache;
+    private boolean cacheLookup;
     private String attemptedVersion = TlsParameters.VERSIONS.getLast();
     private @Nullable String attemptedCipher;
     private @Nullable Map<String, String> secrets;
-    private @Nullable Throwable refusal;
+    private @Nullable Throwable failureCause;
     private @Nullable Verification verification;
     private boolean resumed;
     private @Nullable String curve;
@@ -62,7 +62,7 @@ public final class TlsSessionFacts implements TlsFacts {
         TlsSessionFacts facts = new TlsSessionFacts();
         facts.attemptedVersion = Collections.max(List.of(handler.engine().getEnabledProtocols()));
         facts.attachTo(channel);
-        facts.follow(handler);
+        facts.track(handler);
         return facts;
     }
 
@@ -75,40 +75,40 @@ public final class TlsSessionFacts implements TlsFacts {
         channel.attr(KEY).set(this);
     }
 
-    void accepted(SslHandler chosen, ClientHello hello, Site asked) {
-        site = asked;
+    void accepted(SslHandler chosen, ClientHello hello, Site requested) {
+        site = requested;
         serverName = hello.serverName();
-        attemptedVersion = hello.version(asked.versions());
+        attemptedVersion = hello.version(requested.versions());
         // In TLS 1.3, the session id exists only for middlebox compatibility (RFC 8446 appendix
         // D.4).
-        askedCache = hello.namesSession() && !attemptedVersion.equals("TLSv1.3");
-        offer = asked.captureBytes() == 0 ? null : hello.offer().within(asked.captureBytes());
-        follow(chosen);
+        cacheLookup = hello.resumesById() && !attemptedVersion.equals("TLSv1.3");
+        offer = requested.captureBytes() == 0 ? null : hello.offer().truncatedTo(requested.captureBytes());
+        track(chosen);
     }
 
-    void refused(ClientHello hello, Throwable why) {
+    void refused(ClientHello hello, Throwable cause) {
         serverName = hello.serverName();
-        refusal = why;
+        failureCause = cause;
     }
 
     /** Records the cipher suite selected so far, because the engine is released if the handshake fails. */
-    public void handshakeGoesOn() {
+    public void handshakeProgressed() {
         if (attemptedCipher == null && handler != null && !handler.handshakeFuture().isDone()) {
             attemptedCipher = EngineFacts.cipher(handler.engine());
         }
     }
 
     /** Records a failure after the handshake and returns whether TLS caused it. */
-    public boolean failedLater(Throwable why) {
-        if (OpenSslError.of(why).isPresent()) {
-            refusal = why;
+    public boolean failedLater(Throwable cause) {
+        if (OpenSslError.of(cause).isPresent()) {
+            failureCause = cause;
         }
-        return refusal != null;
+        return failureCause != null;
     }
 
     /** Returns whether the server rejected the client certificate after the TLS 1.3 handshake had completed locally, and so read no data. */
     public boolean certificateRefused() {
-        return OpenSslError.of(refusal).filter(OpenSslError::refusesCertificate).isPresent();
+        return OpenSslError.of(failureCause).filter(OpenSslError::refusesCertificate).isPresent();
     }
 
     void keepSecret(String label, String secret) {
@@ -118,17 +118,17 @@ public final class TlsSessionFacts implements TlsFacts {
         secrets.put(label, secret);
     }
 
-    private void follow(SslHandler shaking) {
-        handler = shaking;
+    private void track(SslHandler sslHandler) {
+        handler = sslHandler;
         // Read these now, because logging may need them after the engine is released.
-        shaking.handshakeFuture()
+        sslHandler.handshakeFuture()
                 .addListener(
                         done -> {
                             if (done.isSuccess()) {
                                 attemptedCipher = null;
-                                resumed = EngineFacts.resumed(shaking.engine());
-                                curve = EngineFacts.curve(shaking.engine());
-                                npn = EngineFacts.npn(shaking.engine());
+                                resumed = EngineFacts.resumed(sslHandler.engine());
+                                curve = EngineFacts.curve(sslHandler.engine());
+                                npn = EngineFacts.npn(sslHandler.engine());
                             }
                         });
     }
@@ -189,8 +189,8 @@ public final class TlsSessionFacts implements TlsFacts {
     }
 
     /** Returns whether the client tried to resume a session from the cache. */
-    public boolean askedCache() {
-        return askedCache;
+    public boolean cacheLookup() {
+        return cacheLookup;
     }
 
     @Override
@@ -265,23 +265,23 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public int verifyResult() {
-        List<Verification.Fault> faults = errors().faults();
-        return faults.isEmpty() ? 0 : faults.getLast().code();
+        List<Verification.Violation> violations = errors().violations();
+        return violations.isEmpty() ? 0 : violations.getLast().code();
     }
 
     @Override
     public int leafError() {
-        return errors().firstAtLeaf().map(Verification.Fault::code).orElse(0);
+        return errors().firstAtLeaf().map(Verification.Violation::code).orElse(0);
     }
 
     @Override
     public int caError() {
-        return errors().firstAbove().map(Verification.Fault::code).orElse(0);
+        return errors().firstAbove().map(Verification.Violation::code).orElse(0);
     }
 
     @Override
     public int caErrorDepth() {
-        return errors().firstAbove().map(Verification.Fault::depth).orElse(0);
+        return errors().firstAbove().map(Verification.Violation::depth).orElse(0);
     }
 
     @Override
@@ -329,7 +329,7 @@ public final class TlsSessionFacts implements TlsFacts {
             verification =
                     site == null || chain.isEmpty()
                             ? Verification.NONE
-                            : site.trust().ofClient(chain);
+                            : site.trust().verifyClient(chain);
         }
         return verification;
     }
@@ -341,11 +341,11 @@ public final class TlsSessionFacts implements TlsFacts {
     }
 
     private @Nullable Throwable failure() {
-        return handler == null || refusal != null ? refusal : handler.handshakeFuture().cause();
+        return handler == null || failureCause != null ? failureCause : handler.handshakeFuture().cause();
     }
 
     private Optional<RejectedCertificate> rejection() {
-        return RejectedCertificate.behind(failure());
+        return RejectedCertificate.findIn(failure());
     }
 
     private static List<X509Certificate> sent(SSLSession session) {

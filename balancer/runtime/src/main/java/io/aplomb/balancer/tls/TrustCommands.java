@@ -44,7 +44,7 @@ public final class TrustCommands {
             return (this == CA ? bundle.certificates() : bundle.revocations()).isEmpty();
         }
 
-        private String word() {
+        private String keyword() {
             return this == CA ? "ca-file" : "crl-file";
         }
     }
@@ -59,31 +59,31 @@ public final class TrustCommands {
     }
 
     private @Nullable Transaction ongoing() {
-        Transaction begun = transaction;
-        return begun != null && begun.contexts == running.get() ? begun : null;
+        Transaction current = transaction;
+        return current != null && current.contexts == running.get() ? current : null;
     }
 
     /** Runs {@code show ssl ca-file [[*]FILE[:NUMBER]]}. */
-    public synchronized String show(List<String> rest) {
-        Transaction begun = ongoing();
+    public synchronized String show(List<String> arguments) {
+        Transaction current = ongoing();
         Map<String, PemBundle> files = kind.in(running.get().files());
-        if (rest.isEmpty()) {
+        if (arguments.isEmpty()) {
             StringBuilder out = new StringBuilder();
-            if (begun != null) {
-                out.append("# transaction\n*").append(line(begun.file, begun.bundle));
+            if (current != null) {
+                out.append("# transaction\n*").append(line(current.file, current.bundle));
             }
             out.append("# filename\n");
             files.forEach((name, bundle) -> out.append(line(name, bundle)));
             return out.toString();
         }
-        String[] parts = rest.getFirst().split(":", 2);
+        String[] parts = arguments.getFirst().split(":", 2);
         if (parts.length > 1 && !parts[1].matches("[1-9][0-9]{0,8}")) {
-            return "wrong %s index after colons in '%s'!".formatted(kind.name, rest.getFirst());
+            return "wrong %s index after colons in '%s'!".formatted(kind.name, arguments.getFirst());
         }
         int number = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
         String name = parts[0];
-        if (begun != null && name.equals("*" + begun.file)) {
-            return describe(name, begun.bundle, false, number);
+        if (current != null && name.equals("*" + current.file)) {
+            return describe(name, current.bundle, false, number);
         }
         PemBundle bundle = files.get(name);
         if (bundle == null) {
@@ -161,54 +161,54 @@ public final class TrustCommands {
     }
 
     /** Runs {@code set ssl ca-file FILE}. @param payload the PEM data */
-    public synchronized String set(List<String> rest, @Nullable String payload) {
-        if (rest.isEmpty() || payload == null) {
+    public synchronized String set(List<String> arguments, @Nullable String payload) {
+        if (arguments.isEmpty() || payload == null) {
             return "'set ssl %s expects a filename and %s as a payload\n"
-                    .formatted(kind.word(), kind.plural);
+                    .formatted(kind.keyword(), kind.plural);
         }
-        String file = rest.getFirst();
+        String file = arguments.getFirst();
         String failed = "Can't update " + file + "!\n";
-        Transaction begun = ongoing();
-        if (begun == null && !kind.in(running.get().files()).containsKey(file)) {
+        Transaction current = ongoing();
+        if (current == null && !kind.in(running.get().files()).containsKey(file)) {
             return "Can't replace a %s file which is not referenced by the configuration!\n%s"
                     .formatted(kind.name, failed);
         }
-        if (begun != null && !begun.file.equals(file)) {
+        if (current != null && !current.file.equals(file)) {
             return "The ongoing transaction is about '%s' but you are trying to set '%s'\n%s"
-                    .formatted(begun.file, file, failed);
+                    .formatted(current.file, file, failed);
         }
         try {
-            PemBundle given = PemBundle.parse(payload);
-            if (kind.isEmpty(given)) {
+            PemBundle parsed = PemBundle.parse(payload);
+            if (kind.isEmpty(parsed)) {
                 return "Invalid payload\n" + failed;
             }
-            transaction = new Transaction(running.get(), file, given);
-        } catch (GeneralSecurityException damaged) {
+            transaction = new Transaction(running.get(), file, parsed);
+        } catch (GeneralSecurityException malformed) {
             return "Invalid payload\n" + failed;
         }
         return "transaction %s for %s %s!\n"
-                .formatted(begun == null ? "created" : "updated", kind.name, file);
+                .formatted(current == null ? "created" : "updated", kind.name, file);
     }
 
     /** Runs {@code commit ssl ca-file FILE}. */
-    public synchronized String commit(List<String> rest) {
-        if (rest.isEmpty()) {
+    public synchronized String commit(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'commit ssl ca-file expects a filename\n";
         }
-        String file = rest.getFirst();
-        Transaction begun = ongoing();
-        String trouble;
-        if (begun == null) {
-            trouble = "No ongoing transaction! !\n";
-        } else if (!begun.file.equals(file)) {
-            trouble =
+        String file = arguments.getFirst();
+        Transaction current = ongoing();
+        String error;
+        if (current == null) {
+            error = "No ongoing transaction! !\n";
+        } else if (!current.file.equals(file)) {
+            error =
                     "The ongoing transaction is about '%s' but you are trying to set '%s'\n"
-                            .formatted(begun.file, file);
+                            .formatted(current.file, file);
         } else {
-            trouble = running.get().attempt(now -> kind.put(now, file, begun.bundle));
+            error = running.get().attempt(now -> kind.put(now, file, current.bundle));
         }
-        if (trouble != null) {
-            return trouble + "Can't commit " + file + "!\n";
+        if (error != null) {
+            return error + "Can't commit " + file + "!\n";
         }
         transaction = null;
         int uses = new FileUses(running.get()).ofTrust(file);
@@ -216,57 +216,57 @@ public final class TrustCommands {
     }
 
     /** Runs {@code abort ssl ca-file FILE}. */
-    public synchronized String abort(List<String> rest) {
-        if (rest.isEmpty()) {
-            return "'abort ssl " + kind.word() + "' expects a filename\n";
+    public synchronized String abort(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return "'abort ssl " + kind.keyword() + "' expects a filename\n";
         }
-        String file = rest.getFirst();
-        Transaction begun = ongoing();
-        if (begun == null) {
+        String file = arguments.getFirst();
+        Transaction current = ongoing();
+        if (current == null) {
             return "No ongoing transaction!\n";
         }
-        if (!begun.file.equals(file)) {
+        if (!current.file.equals(file)) {
             return ("The ongoing transaction is about '%s' but you are trying to abort a"
                             + " transaction for '%s'\n")
-                    .formatted(begun.file, file);
+                    .formatted(current.file, file);
         }
         transaction = null;
         return "Transaction aborted for certificate '" + file + "'!\n";
     }
 
     /** Runs {@code new ssl ca-file FILE}, which creates an empty file to be filled and used in a {@code crt-list}. */
-    public synchronized String create(List<String> rest) {
-        if (rest.isEmpty()) {
-            return "'new ssl " + kind.word() + "' expects a filename\n";
+    public synchronized String create(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return "'new ssl " + kind.keyword() + "' expects a filename\n";
         }
-        String file = rest.getFirst();
+        String file = arguments.getFirst();
         if (kind.in(running.get().files()).containsKey(file)) {
             return "%s file '%s' already exists!\n".formatted(kind.name, file);
         }
-        String trouble = running.get().attempt(now -> kind.put(now, file, PemBundle.EMPTY));
-        return trouble == null ? "New %s file created '%s'!\n".formatted(kind.name, file) : trouble;
+        String error = running.get().attempt(now -> kind.put(now, file, PemBundle.EMPTY));
+        return error == null ? "New %s file created '%s'!\n".formatted(kind.name, file) : error;
     }
 
     /** Runs {@code del ssl ca-file FILE}, which requires the file to be unused. */
-    public synchronized String delete(List<String> rest) {
-        if (rest.isEmpty()) {
-            return "'del ssl %s' expects a %s file name\n".formatted(kind.word(), kind.name);
+    public synchronized String delete(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return "'del ssl %s' expects a %s file name\n".formatted(kind.keyword(), kind.name);
         }
-        String file = rest.getFirst();
-        String it = "%s file '%s'".formatted(kind.name, file);
-        Transaction begun = ongoing();
-        String trouble;
-        if (begun != null && begun.file.equals(file)) {
-            trouble = "ongoing transaction for the " + it;
+        String file = arguments.getFirst();
+        String subject = "%s file '%s'".formatted(kind.name, file);
+        Transaction current = ongoing();
+        String error;
+        if (current != null && current.file.equals(file)) {
+            error = "ongoing transaction for the " + subject;
         } else if (!kind.in(running.get().files()).containsKey(file)) {
-            trouble = it + " doesn't exist!\n";
+            error = subject + " doesn't exist!\n";
         } else if (new FileUses(running.get()).ofTrust(file) > 0) {
-            trouble = it + " in use, can't be deleted!\n";
+            error = subject + " in use, can't be deleted!\n";
         } else {
-            trouble = running.get().attempt(now -> kind.put(now, file, null));
+            error = running.get().attempt(now -> kind.put(now, file, null));
         }
-        return trouble == null
-                ? it + " deleted!\n"
-                : "Can't remove the %s file: %s\n".formatted(kind.name, trouble);
+        return error == null
+                ? subject + " deleted!\n"
+                : "Can't remove the %s file: %s\n".formatted(kind.name, error);
     }
 }

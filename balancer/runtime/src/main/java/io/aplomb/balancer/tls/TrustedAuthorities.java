@@ -29,7 +29,7 @@ public final class TrustedAuthorities {
     }
 
     /** Returns the authorities of the JVM's default trust store, which closely matches Mozilla's. */
-    static List<X509Certificate> ofMachine() throws GeneralSecurityException {
+    static List<X509Certificate> systemDefaults() throws GeneralSecurityException {
         return List.of(((X509TrustManager) managers(null)[0]).getAcceptedIssuers());
     }
 

@@ -33,11 +33,11 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
     private final Listener listener;
     private final ServerChannel channel;
-    private final Loop home;
-    private final List<Loop> usualTargets;
+    private final Loop homeLoop;
+    private final List<Loop> defaultTargets;
     private final GatedAccepts accepts = new GatedAccepts();
     private List<Loop> targets;
-    private @Nullable Admission followed;
+    private @Nullable Admission appliedAdmission;
     private int nextTarget;
     private final Deque<Channel> waiting = new ArrayDeque<>();
     private boolean paused = true;
@@ -51,12 +51,12 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
             };
 
     /** Creates an acceptor. @param targets the loops that receive accepted connections in turn */
-    Acceptor(Listener listener, ServerChannel channel, Loop home, List<Loop> targets) {
+    Acceptor(Listener listener, ServerChannel channel, Loop homeLoop, List<Loop> targets) {
         this.listener = listener;
         this.channel = channel;
-        this.home = home;
+        this.homeLoop = homeLoop;
         this.targets = targets;
-        this.usualTargets = targets;
+        this.defaultTargets = targets;
         channel.config().setRecvByteBufAllocator(accepts);
         channel.config().setAutoRead(false);
     }
@@ -66,11 +66,11 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     }
 
     void resume() {
-        home.execute(this::proceed);
+        homeLoop.execute(this::proceed);
     }
 
     void pause() {
-        home.execute(
+        homeLoop.execute(
                 () -> {
                     paused = true;
                     channel.config().setAutoRead(false);
@@ -92,32 +92,32 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     void listen(int backlog) throws IOException {
         if (!listening) {
             Descriptors.listen(Addresses.descriptorOf(channel), backlog);
-            home.executor().register(channel).syncUninterruptibly();
+            homeLoop.executor().register(channel).syncUninterruptibly();
             listening = true;
         }
     }
 
     void unpause() {
-        home.execute(
+        homeLoop.execute(
                 () -> {
                     paused = false;
-                    follow();
+                    applyAdmissionSettings();
                     proceed();
                 });
     }
 
     /** Applies the settings that a reload can change on a socket that stays open. */
-    private void follow() {
+    private void applyAdmissionSettings() {
         Admission admission = listener.admission();
-        if (admission.equals(followed)) {
+        if (admission.equals(appliedAdmission)) {
             return;
         }
-        followed = admission;
+        appliedAdmission = admission;
         ListenOptions options = admission.options();
         accepts.maxMessagesPerRead(
                 options.maxAccept() > 0 ? options.maxAccept() : ACCEPTS_PER_TURN);
         List<Loop> allowed = listener.loops(options.threads());
-        List<Loop> usual = options.multiQueue() ? listener.loops() : usualTargets;
+        List<Loop> usual = options.multiQueue() ? listener.loops() : defaultTargets;
         targets = allowed.isEmpty() || allowed.containsAll(usual) ? usual : allowed;
         nextTarget = 0;
         if (channel instanceof EpollServerSocketChannel && channel.isOpen()) {
@@ -143,13 +143,13 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
         channel.config().setAutoRead(false);
         if (waitMs > 0) {
-            home.armIn(retry, waitMs);
+            homeLoop.armIn(retry, waitMs);
         }
         return false;
     }
 
     private void handOver(Channel connection) {
-        follow();
+        applyAdmissionSettings();
         Loop target = targets.get(nextTarget);
         nextTarget = nextTarget + 1 == targets.size() ? 0 : nextTarget + 1;
         listener.admission().accepted(listener, connection, target);
@@ -170,7 +170,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     /** Cleans up. Sockets that Netty did not bind are never active, so only this event signals their close. */
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
-        home.forget(retry);
+        homeLoop.forget(retry);
         waiting.forEach(connection -> connection.unsafe().closeForcibly());
         waiting.clear();
     }
@@ -180,7 +180,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         if (cause instanceof IOException) {
             LOG.warn("accept on {}: {}", Addresses.text(channel), cause.getMessage());
             channel.config().setAutoRead(false);
-            home.armIn(retry, EXHAUSTED_PAUSE_MS);
+            homeLoop.armIn(retry, EXHAUSTED_PAUSE_MS);
         } else {
             LOG.error("accept on {}", Addresses.text(channel), cause);
         }

@@ -70,7 +70,7 @@ public final class Addresses {
     }
 
     /** Returns the operating system's error text without Netty's prefix {@code bind(..) failed with error(-98): }. */
-    public static String systemWords(String message) {
+    public static String systemMessage(String message) {
         int lead = message.lastIndexOf("): ");
         return lead < 0 ? message : message.substring(lead + 3);
     }

@@ -58,17 +58,17 @@ public final class BlockingDialer implements AutoCloseable {
                         Connections.resetOnClose(channel);
                     }
                 };
-        Future<ChannelFuture> begun =
+        Future<ChannelFuture> submitted =
                 loop.submit(
                         () -> {
                             ChannelFuture connecting = outbound.connect(transport, loop, configure);
                             connecting.channel().pipeline().addLast(stream.handler());
                             return connecting;
                         });
-        if (!begun.awaitUninterruptibly().isSuccess()) {
-            throw new IOException(Connections.causeOf(begun).getMessage(), begun.cause());
+        if (!submitted.awaitUninterruptibly().isSuccess()) {
+            throw new IOException(Connections.causeOf(submitted).getMessage(), submitted.cause());
         }
-        return await(begun.getNow(), stream, timeoutMs);
+        return await(submitted.getNow(), stream, timeoutMs);
     }
 
     private static BlockingStream await(
@@ -87,15 +87,15 @@ public final class BlockingDialer implements AutoCloseable {
             ChannelFuture _ = connecting.channel().close();
             throw failure(Connections.causeOf(connecting));
         }
-        stream.over(connecting.channel());
+        stream.attach(connecting.channel());
         return stream;
     }
 
     /** Extracts the reason from a Netty message such as {@code connect(..) failed with error(-111): Connection refused: path}. */
     private static IOException failure(Throwable cause) {
-        String words = Addresses.systemWords(String.valueOf(cause.getMessage()));
-        int path = words.indexOf(": ");
-        return new IOException(path < 0 ? words : words.substring(0, path), cause);
+        String message = Addresses.systemMessage(String.valueOf(cause.getMessage()));
+        int path = message.indexOf(": ");
+        return new IOException(path < 0 ? message : message.substring(0, path), cause);
     }
 
     private synchronized EventLoopGroup group() throws IOException {

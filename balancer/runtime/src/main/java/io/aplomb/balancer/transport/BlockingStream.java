@@ -21,28 +21,28 @@ import org.jspecify.annotations.Nullable;
 /** Connection from a {@code BlockingDialer}, used by one blocking thread. The event loop reads only on demand, so at most one read is buffered. Not thread-safe. */
 public final class BlockingStream implements AutoCloseable {
 
-    private static final byte[] NOTHING = new byte[0];
+    private static final byte[] EMPTY = new byte[0];
 
     /** Event passed from the event loop to the reading thread. */
-    private sealed interface Arrival {
-        record Data(byte[] octets) implements Arrival {}
+    private sealed interface ReadEvent {
+        record Data(byte[] bytes) implements ReadEvent {}
 
         /** End of the stream, with the cause if it failed. */
-        record End(@Nullable Throwable cause) implements Arrival {}
+        record End(@Nullable Throwable cause) implements ReadEvent {}
     }
 
-    private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ReadEvent> events = new LinkedBlockingQueue<>();
     private @Nullable Channel channel;
-    private byte[] current = NOTHING;
-    private int taken;
+    private byte[] current = EMPTY;
+    private int position;
 
     BlockingStream() {}
 
     ChannelHandler handler() {
-        return new Reader(arrivals);
+        return new Reader(events);
     }
 
-    void over(Channel connected) {
+    void attach(Channel connected) {
         channel = connected;
     }
 
@@ -53,44 +53,44 @@ public final class BlockingStream implements AutoCloseable {
 
     /** Reads the available bytes, waiting for at least one. @return the number of bytes read, or -1 at the end of the stream @throws SocketTimeoutException if the timeout expires @throws IOException if the connection failed */
     public int read(byte[] into, int offset, long timeoutMs) throws IOException {
-        if (taken == current.length) {
+        if (position == current.length) {
             Channel from = Check.present(channel, "connected socket");
-            if (arrivals.isEmpty()) {
+            if (events.isEmpty()) {
                 from.read();
             }
             switch (next(timeoutMs)) {
-                case Arrival.Data(byte[] octets) -> {
-                    current = octets;
-                    taken = 0;
+                case ReadEvent.Data(byte[] bytes) -> {
+                    current = bytes;
+                    position = 0;
                 }
-                case Arrival.End end -> {
+                case ReadEvent.End end -> {
                     // Requeue, so that later reads also see the end.
-                    arrivals.add(end);
+                    events.add(end);
                     return ended(end);
                 }
             }
         }
-        int count = Math.min(current.length - taken, into.length - offset);
-        System.arraycopy(current, taken, into, offset, count);
-        taken += count;
+        int count = Math.min(current.length - position, into.length - offset);
+        System.arraycopy(current, position, into, offset, count);
+        position += count;
         return count;
     }
 
-    private static int ended(Arrival.End end) throws IOException {
+    private static int ended(ReadEvent.End end) throws IOException {
         Throwable cause = end.cause();
         if (cause == null) {
             return -1;
         }
-        throw new IOException(Addresses.systemWords(String.valueOf(cause.getMessage())), cause);
+        throw new IOException(Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
     }
 
-    private Arrival next(long timeoutMs) throws IOException {
+    private ReadEvent next(long timeoutMs) throws IOException {
         try {
-            Arrival arrival = arrivals.poll(timeoutMs, TimeUnit.MILLISECONDS);
-            if (arrival == null) {
+            ReadEvent event = events.poll(timeoutMs, TimeUnit.MILLISECONDS);
+            if (event == null) {
                 throw new SocketTimeoutException("read timed out");
             }
-            return arrival;
+            return event;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading");
@@ -112,7 +112,7 @@ public final class BlockingStream implements AutoCloseable {
         }
         if (!writing.isSuccess()) {
             Throwable cause = Connections.causeOf(writing);
-            throw new IOException(Addresses.systemWords(String.valueOf(cause.getMessage())), cause);
+            throw new IOException(Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
         }
     }
 
@@ -126,32 +126,32 @@ public final class BlockingStream implements AutoCloseable {
     /** Handler that queues input for the reading thread. Runs on the event loop. */
     private static final class Reader extends ChannelInboundHandlerAdapter {
 
-        private final BlockingQueue<Arrival> arrivals;
+        private final BlockingQueue<ReadEvent> events;
 
-        Reader(BlockingQueue<Arrival> arrivals) {
-            this.arrivals = arrivals;
+        Reader(BlockingQueue<ReadEvent> events) {
+            this.events = events;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
-            ByteBuf octets = (ByteBuf) message;
+            ByteBuf bytes = (ByteBuf) message;
             try {
-                if (octets.isReadable()) {
-                    arrivals.add(new Arrival.Data(ByteBufUtil.getBytes(octets)));
+                if (bytes.isReadable()) {
+                    events.add(new ReadEvent.Data(ByteBufUtil.getBytes(bytes)));
                 }
             } finally {
-                octets.release();
+                bytes.release();
             }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
-            arrivals.add(new Arrival.End(null));
+            events.add(new ReadEvent.End(null));
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            arrivals.add(new Arrival.End(cause));
+            events.add(new ReadEvent.End(cause));
             ChannelFuture _ = ctx.close();
         }
     }

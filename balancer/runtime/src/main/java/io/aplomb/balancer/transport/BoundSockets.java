@@ -19,7 +19,7 @@ public final class BoundSockets {
     private BoundSockets() {}
 
     /** Returns whether a bind line qualifies: it must use TCP with an explicit port. */
-    public static boolean suits(Bind bind) {
+    public static boolean isSupported(Bind bind) {
         return switch (bind.endpoint()) {
             case EndpointSpec.Inet(var _, int port) -> port != 0;
             case EndpointSpec.Host(var _, int port) -> port != 0;

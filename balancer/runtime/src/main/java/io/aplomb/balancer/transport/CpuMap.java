@@ -18,10 +18,10 @@ final class CpuMap {
     private final Map<Loop, Set<Integer>> original = new ConcurrentHashMap<>();
 
     /** Sets the affinity of a loop. @param processors the processors, or null to restore the original set */
-    void place(Loop loop, @Nullable Set<Integer> processors) {
-        Set<Integer> wanted = processors == null ? original.get(loop) : processors;
-        if (wanted != null) {
-            loop.run(() -> bind(loop, wanted));
+    void apply(Loop loop, @Nullable Set<Integer> processors) {
+        Set<Integer> target = processors == null ? original.get(loop) : processors;
+        if (target != null) {
+            loop.run(() -> bind(loop, target));
         }
     }
 

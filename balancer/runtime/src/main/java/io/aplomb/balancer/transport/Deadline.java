@@ -11,7 +11,7 @@ public abstract class Deadline {
     long dueMs = NEVER;
 
     /** The time at which the wheel next examines it; valid only while linked. */
-    long placedMs;
+    long scheduledMs;
 
     @Nullable Deadline previous;
     @Nullable Deadline next;

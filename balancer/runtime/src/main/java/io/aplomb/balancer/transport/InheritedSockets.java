@@ -44,17 +44,17 @@ public final class InheritedSockets implements AutoCloseable {
 
     InheritedSockets(List<Integer> descriptors) throws IOException {
         long ownNetwork = network(null);
-        List<Integer> useless = new ArrayList<>();
+        List<Integer> unusable = new ArrayList<>();
         for (int descriptor : descriptors) {
             if (Descriptors.isListening(descriptor)
                     && (Descriptors.family(descriptor) != Descriptors.Family.UNIX
                             || networkOf(descriptor) == ownNetwork)) {
                 byName.computeIfAbsent(nameOf(descriptor), _ -> new ArrayList<>()).add(descriptor);
             } else {
-                useless.add(descriptor);
+                unusable.add(descriptor);
             }
         }
-        SocketTransfer.closeAll(useless);
+        SocketTransfer.closeAll(unusable);
     }
 
     /** Returns an empty set, for a process without a predecessor. */

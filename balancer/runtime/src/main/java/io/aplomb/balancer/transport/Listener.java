@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listening sockets of one {@code bind} line: one per event loop if the kernel can distribute connections among them ({@code SO_REUSEPORT}), otherwise a single one. <p>A new listener does not accept; connections wait in the kernel until {@link #begin}. Several listeners can therefore be opened, and closed again if one fails, without serving any client. <p>A listener survives reloads, which replace its admission while it accepts. */
+/** Listening sockets of one {@code bind} line: one per event loop if the kernel can distribute connections among them ({@code SO_REUSEPORT}), otherwise a single one. <p>A new listener does not accept; connections wait in the kernel until {@link #startAccepting}. Several listeners can therefore be opened, and closed again if one fails, without serving any client. <p>A listener survives reloads, which replace its admission while it accepts. */
 public final class Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
@@ -53,10 +53,10 @@ public final class Listener {
     }
 
     /** Returns the sockets to hand to a successor process. For a unix path, that is only the first, which owns the file. */
-    List<ServerChannel> passOn() {
+    List<ServerChannel> handOver() {
         ownsPort = false;
         if (file != null) {
-            file.leaveBehind();
+            file.disown();
         }
         return acceptors.stream()
                 .limit(file == null ? acceptors.size() : 1)
@@ -80,17 +80,17 @@ public final class Listener {
     }
 
     /** Closes the listener and undoes {@link #publish}. */
-    public void giveUp() {
+    public void rollBack() {
         if (file != null) {
-            file.takeBack();
+            file.rollBack();
         }
         close();
     }
 
     /** Starts accepting connections. */
-    public void begin() {
+    public void startAccepting() {
         if (file != null) {
-            file.settle();
+            file.commit();
         }
         acceptors.forEach(Acceptor::unpause);
     }

@@ -27,7 +27,7 @@ public final class Listeners {
     private static final int DEFAULT_BACKLOG = 4096;
 
     /** Lowest descriptor number for duplicates, above standard input, output and error. */
-    private static final int LOWEST_COPY = 3;
+    private static final int MIN_DUPLICATE_FD = 3;
 
     private final Transport transport;
     private final List<Loop> loops;
@@ -42,16 +42,16 @@ public final class Listeners {
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
         // A kernel-assigned port would change after a pause.
-        if (BoundSockets.suits(bind) && transport == Transport.EPOLL) {
+        if (BoundSockets.isSupported(bind) && transport == Transport.EPOLL) {
             listener.ownPort();
         }
         try {
-            List<Integer> former =
+            List<Integer> inheritedDescriptors =
                     bind.options().namespace() == null
                             ? inherited.take(bind, transport)
                             : onLoop(() -> inherited.take(bind, transport));
-            if (!former.isEmpty()) {
-                takeOver(listener, bind, former);
+            if (!inheritedDescriptors.isEmpty()) {
+                takeOver(listener, bind, inheritedDescriptors);
                 return listener;
             }
             switch (bind.endpoint()) {
@@ -70,46 +70,46 @@ public final class Listeners {
 
     /** Converts a system error into a message for the operator. */
     public static BindFailure failure(Bind bind, IOException refused) {
-        String words =
+        String reason =
                 switch (refused) {
                     case SystemCallException call -> call.reason();
                     case AccessDeniedException denied -> "permission denied: " + denied.getFile();
                     case NoSuchFileException missing -> "no such file: " + missing.getFile();
-                    default -> Addresses.systemWords(String.valueOf(refused.getMessage()));
+                    default -> Addresses.systemMessage(String.valueOf(refused.getMessage()));
                 };
-        return new BindFailure(bind.position(), bind.endpoint().text(), words);
+        return new BindFailure(bind.position(), bind.endpoint().text(), reason);
     }
 
     /** Accepts from all the sockets of a previous process, since each has its own backlog. */
-    private void takeOver(Listener listener, Bind bind, List<Integer> former) throws IOException {
+    private void takeOver(Listener listener, Bind bind, List<Integer> inheritedDescriptors) throws IOException {
         if (bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
             // The path gets a new socket, with this bind line's owner and mode.
             openUnix(listener, bind, path);
         }
-        for (int i = 0; i < former.size(); i++) {
+        for (int i = 0; i < inheritedDescriptors.size(); i++) {
             Loop home = loops.get(i % loops.size());
-            Descriptors.listen(former.get(i), backlog(bind));
+            Descriptors.listen(inheritedDescriptors.get(i), backlog(bind));
             accept(
                     listener,
-                    former.get(i),
+                    inheritedDescriptors.get(i),
                     home,
-                    former.size() == loops.size() ? List.of(home) : loops);
+                    inheritedDescriptors.size() == loops.size() ? List.of(home) : loops);
         }
     }
 
     private void openInet(Listener listener, Bind bind) throws IOException {
-        SocketAddress wanted = Addresses.socketAddress(bind.endpoint(), transport);
+        SocketAddress address = Addresses.socketAddress(bind.endpoint(), transport);
         int sockets = transport == Transport.EPOLL ? shards(bind, loops.size()) : 1;
         for (int i = 0; i < sockets; i++) {
-            ServerChannel channel = newInet(bind, Addresses.isV6(wanted));
+            ServerChannel channel = newInet(bind, Addresses.isV6(address));
             Loop loop = loops.get(i);
             List<Loop> targets =
                     loops.stream().filter(each -> each.index() % sockets == loop.index()).toList();
             Acceptor acceptor = start(listener, channel, loop, targets);
-            bindTo(channel, wanted);
+            bindTo(channel, address);
             listener.add(acceptor);
-            if (wanted instanceof InetSocketAddress inet && inet.getPort() == 0) {
-                wanted = channel.localAddress();
+            if (address instanceof InetSocketAddress inet && inet.getPort() == 0) {
+                address = channel.localAddress();
             }
         }
     }
@@ -156,15 +156,15 @@ public final class Listeners {
         ServerChannel channel = transport.listeningUnix();
         channel.config().setOption(ChannelOption.SO_BACKLOG, backlog(bind));
         Acceptor acceptor = start(listener, channel, loops.getFirst(), loops);
-        EndpointSpec beside = new EndpointSpec.Unix(file.boundPath());
-        bindTo(channel, Addresses.socketAddress(beside, transport));
+        EndpointSpec temporary = new EndpointSpec.Unix(file.boundPath());
+        bindTo(channel, Addresses.socketAddress(temporary, transport));
         listener.add(acceptor);
         file.setAccess(bind.access());
     }
 
     /** Accepts on a duplicate of an inherited descriptor, so that the original stays open for a reload. The socket must be bound and may already be listening (manual 4.2 "bind"). */
     private void openInherited(Listener listener, Bind bind, int number) throws IOException {
-        listenOn(listener, bind, Descriptors.dupCloseOnExec(number, LOWEST_COPY));
+        listenOn(listener, bind, Descriptors.dupCloseOnExec(number, MIN_DUPLICATE_FD));
     }
 
     /** Listens on a bound socket, taking ownership of it even on failure. */
@@ -224,8 +224,8 @@ public final class Listeners {
 
     /** Returns the number of sockets for a bind line with epoll. */
     static int shards(Bind bind, int loops) {
-        int asked = bind.options().exclusive() ? 1 : bind.options().shards();
-        return asked == 0 ? loops : Math.min(asked, loops);
+        int configured = bind.options().exclusive() ? 1 : bind.options().shards();
+        return configured == 0 ? loops : Math.min(configured, loops);
     }
 
     private static int backlog(Bind bind) {

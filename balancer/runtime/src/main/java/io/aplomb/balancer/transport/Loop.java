@@ -18,7 +18,7 @@ public final class Loop {
     private static final long NS_PER_MS = 1_000_000;
 
     /** A loop that does not run a task within this time is considered hung, and the caller stops waiting. */
-    private static final long TASK_PATIENCE_MS = 1_000;
+    private static final long TASK_TIMEOUT_MS = 1_000;
 
     private final int index;
     private final EventLoop executor;
@@ -85,7 +85,7 @@ public final class Loop {
 
     /** Runs a task after all events of this round are handled and their output is sent. Data that the task writes may be delayed until the next event. */
     public void afterRound(Runnable task) {
-        round.last().add(task);
+        round.endOfRoundTasks().add(task);
     }
 
     /** Flushes the context after all events of this round are handled. A caller that closes the channel earlier must flush first. */
@@ -115,8 +115,8 @@ public final class Loop {
     /** Arms or moves a deadline. */
     public void arm(Deadline deadline, long dueMs) {
         timers.set(deadline, dueMs);
-        if (deadline.placedMs < wakeAtMs) {
-            wakeAt(deadline.placedMs);
+        if (deadline.scheduledMs < wakeAtMs) {
+            wakeAt(deadline.scheduledMs);
         }
     }
 
@@ -134,7 +134,7 @@ public final class Loop {
     }
 
     /** Returns the milliseconds until a deadline expires, or -1 if it is not armed. */
-    public long leftMs(Deadline deadline) {
+    public long remainingMs(Deadline deadline) {
         return deadline.isArmed() ? Math.max(0, deadline.dueMs() - nowMs()) : -1;
     }
 
@@ -146,7 +146,7 @@ public final class Loop {
     /** Runs a task on the loop and waits up to one second for it. Must not be called on an event loop. */
     public void run(Runnable task) {
         Future<?> done = executor.submit(task);
-        boolean _ = done.awaitUninterruptibly(TASK_PATIENCE_MS);
+        boolean _ = done.awaitUninterruptibly(TASK_TIMEOUT_MS);
     }
 
     /** Registers a connection whose options and handlers are set. Callable from any thread. */

@@ -23,7 +23,7 @@ final class LoopRounds implements IoHandlerFactory {
     record Round(
             LoopClock clock,
             FlushQueue flushes,
-            Deque<Runnable> last,
+            Deque<Runnable> endOfRoundTasks,
             Registrations registrations,
             Pipes.Pool pipes,
             RunQueue queue,
@@ -31,11 +31,11 @@ final class LoopRounds implements IoHandlerFactory {
 
         private void end() {
             flushes.sendAll();
-            for (Runnable task = last.poll(); task != null; task = last.poll()) {
+            for (Runnable task = endOfRoundTasks.poll(); task != null; task = endOfRoundTasks.poll()) {
                 try {
                     task.run();
                 } catch (RuntimeException | Error bug) { // must not terminate the loop
-                    Faults.report(bug);
+                    PipelineErrors.report(bug);
                 }
             }
         }
@@ -50,7 +50,7 @@ final class LoopRounds implements IoHandlerFactory {
     @Override
     public IoHandler newHandler(ThreadAwareExecutor loop) {
         Round round = byLoop.computeIfAbsent(loop, _ -> newRound());
-        return new Following(handlers.newHandler(loop), round);
+        return new RoundHandler(handlers.newHandler(loop), round);
     }
 
     private Round newRound() {
@@ -80,7 +80,7 @@ final class LoopRounds implements IoHandlerFactory {
     }
 
     /** Context for {@code busy-polling}, which polls the kernel without blocking. */
-    private enum Busy implements IoHandlerContext {
+    private enum BusyPolling implements IoHandlerContext {
         INSTANCE;
 
         @Override
@@ -100,16 +100,16 @@ final class LoopRounds implements IoHandlerFactory {
     }
 
     /** I/O handler that wraps each run of its delegate in a round. */
-    private record Following(IoHandler events, Round round) implements IoHandler {
+    private record RoundHandler(IoHandler events, Round round) implements IoHandler {
 
         @Override
         public int run(IoHandlerContext context) {
             // Data that tasks wrote since the last round must not wait for the next event.
             round.end();
             round.registrations.commit();
-            round.clock.beginRound();
-            SpareBuffers.current().beginRound();
-            int handled = events.run(round.queue.pollsBusily() ? Busy.INSTANCE : context);
+            round.clock.startRound();
+            SpareBuffers.current().startRound();
+            int handled = events.run(round.queue.pollsBusily() ? BusyPolling.INSTANCE : context);
             round.queue.run();
             round.end();
             return handled;

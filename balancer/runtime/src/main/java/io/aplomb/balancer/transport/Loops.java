@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** The event loops of an engine and their shared resources. */
 public final class Loops {
 
-    private static final long STOP_PATIENCE_MS = 2_000;
+    private static final long STOP_TIMEOUT_MS = 2_000;
 
     /** java.util.regex recurses for each repetition of a group, so {@code (a|b)*} recurses for each byte of a head. Only the part of the stack that is used takes memory. */
     private static final long STACK_BYTES = 32L << 20;
@@ -77,7 +77,7 @@ public final class Loops {
     public void configure(KernelTuning tuning, int maxConn) {
         pipes.configure(tuning, maxConn);
         all.forEach(loop -> loop.run(() -> loop.runQueue().configure(tuning.loops())));
-        all.forEach(loop -> cpuMap.place(loop, tuning.cpuMap().get(loop.index() + 1)));
+        all.forEach(loop -> cpuMap.apply(loop, tuning.cpuMap().get(loop.index() + 1)));
     }
 
     /** Implements {@code set profiling tasks}. Must not be called on an event loop. */
@@ -114,23 +114,23 @@ public final class Loops {
     }
 
     /** Returns how many loops run a task within the time limit. Must not be called on an event loop. */
-    public int answering(long limitMs) {
+    public int countResponsive(long limitMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
-        List<Future<?>> answers = new ArrayList<>();
+        List<Future<?>> probes = new ArrayList<>();
         for (Loop loop : all) {
-            answers.add(loop.executor().submit(() -> {}));
+            probes.add(loop.executor().submit(() -> {}));
         }
         int count = 0;
-        for (Future<?> answer : answers) {
+        for (Future<?> probe : probes) {
             long leftNs = Math.max(0, deadlineNs - System.nanoTime());
-            count += answer.awaitUninterruptibly(leftNs, TimeUnit.NANOSECONDS) ? 1 : 0;
+            count += probe.awaitUninterruptibly(leftNs, TimeUnit.NANOSECONDS) ? 1 : 0;
         }
         return count;
     }
 
     /** Stops the loops and closes all connections. */
     public void stop() {
-        group.shutdownGracefully(0, STOP_PATIENCE_MS, TimeUnit.MILLISECONDS)
-                .awaitUninterruptibly(STOP_PATIENCE_MS);
+        group.shutdownGracefully(0, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .awaitUninterruptibly(STOP_TIMEOUT_MS);
     }
 }

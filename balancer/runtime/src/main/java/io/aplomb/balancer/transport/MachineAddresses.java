@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 public final class MachineAddresses {
 
     /** Cache lifetime. Listing the addresses costs more than a request; a moved virtual IP is noticed up to this much later. */
-    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CACHE_TTL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Listing(Set<IpAddress> addresses, long madeNs) {}
+    private record Listing(Set<IpAddress> addresses, long createdNs) {}
 
     private static volatile @Nullable Listing last;
 
     private MachineAddresses() {}
 
-    public static boolean contain(IpAddress address) {
+    public static boolean contains(IpAddress address) {
         return address.isLoopback() || current().contains(address.toV6());
     }
 
     private static Set<IpAddress> current() {
         long nowNs = System.nanoTime();
         Listing listing = last;
-        if (listing == null || nowNs - listing.madeNs() > KEPT_NS) {
+        if (listing == null || nowNs - listing.createdNs() > CACHE_TTL_NS) {
             listing = new Listing(list(), nowNs);
             last = listing;
         }

@@ -19,12 +19,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters of an outgoing TCP connection from a server line: namespace, interface, source address and ports, socket options and SOCKS proxy. @param client the session's address for {@code usesrc}, or null @param speaksFirst whether data follows immediately; only then may the handshake be deferred until the first write */
+/** Parameters of an outgoing TCP connection from a server line: namespace, interface, source address and ports, socket options and SOCKS proxy. @param client the session's address for {@code usesrc}, or null @param sendsFirst whether data follows immediately; only then may the handshake be deferred until the first write */
 public record Outbound(
         InetSocketAddress server,
         ConnectOptions options,
         EndpointSpec.@Nullable Inet client,
-        boolean speaksFirst) {
+        boolean sendsFirst) {
 
     /** Enough to find a free port with 99.9 % probability while a tenth of the range is free. */
     private static final int MAX_PORT_TRIES = 66;
@@ -100,10 +100,10 @@ public record Outbound(
         if (foreign() != null) {
             config.setOption(EpollChannelOption.IP_TRANSPARENT, true);
         }
-        if (speaksFirst && options.smartConnect()) {
+        if (sendsFirst && options.smartConnect()) {
             config.setOption(TcpSockets.TCP_QUICKACK, 0);
         }
-        if (speaksFirst && options.fastOpen() && Epoll.isTcpFastOpenClientSideAvailable()) {
+        if (sendsFirst && options.fastOpen() && Epoll.isTcpFastOpenClientSideAvailable()) {
             config.setOption(TcpSockets.TCP_FASTOPEN_CONNECT, 1);
         }
     }

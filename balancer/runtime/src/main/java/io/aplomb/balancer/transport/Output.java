@@ -89,7 +89,7 @@ public final class Output {
     /** Sends the held buffer at the end of the round. */
     void send() {
         ByteBuf bytes = held;
-        if (bytes != null && socket != null && nothingWaits() && sendsAll(socket, bytes)) {
+        if (bytes != null && socket != null && isQueueEmpty() && sendsAll(socket, bytes)) {
             held = null;
             bytes.release();
         } else {
@@ -97,7 +97,7 @@ public final class Output {
         }
     }
 
-    private boolean nothingWaits() {
+    private boolean isQueueEmpty() {
         ChannelOutboundBuffer queue = channel.unsafe().outboundBuffer();
         return channel.isActive() && queue != null && queue.totalPendingWriteBytes() == 0;
     }

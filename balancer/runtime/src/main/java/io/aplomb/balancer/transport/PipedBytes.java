@@ -19,7 +19,7 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
         this.pool = pool;
         this.pipe = pipe;
         this.socket = socket;
-        this.countBytes = pipe.heldBytes();
+        this.countBytes = pipe.bufferedBytes();
     }
 
     @Override
@@ -31,7 +31,7 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
 
     @Override
     protected void deallocate() {
-        pool.giveBack(pipe);
+        pool.release(pipe);
     }
 
     @Override
@@ -46,7 +46,7 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
 
     @Override
     public long transferred() {
-        return countBytes - pipe.heldBytes();
+        return countBytes - pipe.bufferedBytes();
     }
 
     @Override

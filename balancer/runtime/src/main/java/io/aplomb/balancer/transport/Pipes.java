@@ -50,8 +50,8 @@ public final class Pipes {
     }
 
     private @Nullable SplicePipe open() {
-        int most = limit;
-        if (open.getAndUpdate(count -> count < most ? count + 1 : count) >= most) {
+        int max = limit;
+        if (open.getAndUpdate(count -> count < max ? count + 1 : count) >= max) {
             return null;
         }
         try {
@@ -89,9 +89,9 @@ public final class Pipes {
         }
 
         /** Returns a pipe to the pool. One that still holds bytes is closed, because they must never reach another session. */
-        void giveBack(SplicePipe pipe) {
+        void release(SplicePipe pipe) {
             used.decrement();
-            if (pipe.heldBytes() == 0 && idle.size() < MAX_IDLE_PER_LOOP && open.get() <= limit) {
+            if (pipe.bufferedBytes() == 0 && idle.size() < MAX_IDLE_PER_LOOP && open.get() <= limit) {
                 idle.push(pipe);
             } else {
                 discard(pipe);

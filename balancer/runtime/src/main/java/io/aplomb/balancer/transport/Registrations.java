@@ -69,7 +69,7 @@ final class Registrations {
         private final IoRegistration registration;
         private final EpollIoHandle channel;
         private EpollIoOps committed = EpollIoOps.NONE;
-        private EpollIoOps wanted = EpollIoOps.NONE;
+        private EpollIoOps requested = EpollIoOps.NONE;
         private int shortReads;
         private boolean queued;
 
@@ -80,8 +80,8 @@ final class Registrations {
 
         @Override
         public long submit(IoOps ops) {
-            boolean leaves = ops.equals(EpollIoOps.NONE) && !committed.equals(EpollIoOps.NONE);
-            wanted = leaves ? EpollIoOps.EPOLLET : (EpollIoOps) ops;
+            boolean becomesEmpty = ops.equals(EpollIoOps.NONE) && !committed.equals(EpollIoOps.NONE);
+            requested = becomesEmpty ? EpollIoOps.EPOLLET : (EpollIoOps) ops;
             change();
             return 0;
         }
@@ -94,9 +94,9 @@ final class Registrations {
         }
 
         /** Records a handled event, and whether a single read drained the socket. */
-        void handled(boolean emptied) {
+        void handled(boolean drained) {
             boolean before = wantsEdges();
-            shortReads = emptied ? Math.min(shortReads + 1, SHORT_READS_BEFORE_EDGES) : 0;
+            shortReads = drained ? Math.min(shortReads + 1, SHORT_READS_BEFORE_EDGES) : 0;
             if (wantsEdges() != before) {
                 change();
             }
@@ -108,7 +108,7 @@ final class Registrations {
 
         void commit() {
             queued = false;
-            EpollIoOps ops = wantsEdges() ? wanted.with(EDGES) : wanted;
+            EpollIoOps ops = wantsEdges() ? requested.with(EDGES) : requested;
             if (ops.equals(committed)) {
                 return;
             }
@@ -171,17 +171,17 @@ final class Registrations {
 
         private void deliver(IoRegistration registration, IoEvent event) {
             Splicer splicer = splicers.isEmpty() ? null : splicers.get(fd().intValue());
-            if (splicer != null && splicer.isOver()) {
+            if (splicer != null && splicer.isFinished()) {
                 splicers.remove(fd().intValue());
                 splicer = null;
             }
             EpollIoOps ready = ((EpollIoEvent) event).ops();
             boolean plain = splicer == null && ready.equals(EpollIoOps.EPOLLIN);
-            boolean emptied = plain && reads != null && reads.read();
-            entry.handled(emptied);
+            boolean drained = plain && reads != null && reads.read();
+            entry.handled(drained);
             if (splicer != null) {
                 splice(splicer, registration, event);
-            } else if (!emptied) {
+            } else if (!drained) {
                 channel.handle(registration, event);
             }
         }

@@ -35,7 +35,7 @@ public final class RunQueue {
     private final IntObjectMap<Owner> owners = new IntObjectHashMap<>();
     private final List<Event> ready = new ArrayList<>();
     private final Map<Kind, Task> totals = new EnumMap<>(Kind.class);
-    private final Owner nobody = new Owner(Kind.OTHER_IO, new Task(0));
+    private final Owner unassigned = new Owner(Kind.OTHER_IO, new Task(0));
     private LoopTuning tuning = LoopTuning.DEFAULT;
     private Profiling profiling = Profiling.OFF;
     private boolean active;
@@ -72,9 +72,9 @@ public final class RunQueue {
         this.clockNs = clockNs;
     }
 
-    void configure(LoopTuning wanted) {
-        tuning = wanted;
-        profile(wanted.profiling());
+    void configure(LoopTuning newTuning) {
+        tuning = newTuning;
+        profile(newTuning.profiling());
     }
 
     /** Sets the profiling mode. Turning it on clears earlier measurements. */
@@ -107,7 +107,7 @@ public final class RunQueue {
     }
 
     /** Creates the task of a new stream, and charges the current event and the client socket's events to it. */
-    public Task begin(Channel client, int nice) {
+    public Task startTask(Channel client, int nice) {
         Task task = new Task(nice);
         assign(client, Kind.CLIENT_IO, task);
         if (running != null) {
@@ -133,9 +133,9 @@ public final class RunQueue {
     }
 
     void add(int descriptor, Runnable work) {
-        Owner owner = Objects.requireNonNullElse(owners.get(descriptor), nobody);
+        Owner owner = Objects.requireNonNullElse(owners.get(descriptor), unassigned);
         owner.task.queued();
-        boolean last = tuning.lowLatency() && owner != nobody && owner.task.isBulk();
+        boolean last = tuning.lowLatency() && owner != unassigned && owner.task.isBulk();
         ready.add(new Event(owner, owner.task.nice() + (last ? BULK_RANK : 0), work));
     }
 
@@ -144,7 +144,7 @@ public final class RunQueue {
         if (ready.isEmpty()) {
             return;
         }
-        long beganNs = clockNs.getAsLong();
+        long startNs = clockNs.getAsLong();
         ready.sort(Comparator.comparingInt(Event::rank));
         int batch = 0;
         int rank = ready.getFirst().rank();
@@ -156,29 +156,29 @@ public final class RunQueue {
             }
             batch++;
             if (measuring) {
-                runTimed(event, beganNs);
+                runTimed(event, startNs);
             } else {
                 runGuarded(event);
             }
         }
         ready.clear();
         if (profiling == Profiling.AUTO) {
-            averageRoundNs += (clockNs.getAsLong() - beganNs - averageRoundNs) / AVERAGED_ROUNDS;
+            averageRoundNs += (clockNs.getAsLong() - startNs - averageRoundNs) / AVERAGED_ROUNDS;
             measuring = averageRoundNs >= (measuring ? FAST_ROUND_NS : SLOW_ROUND_NS);
         }
     }
 
-    private void runTimed(Event event, long roundBeganNs) {
-        long beganNs = clockNs.getAsLong();
-        waitedNs = beganNs - roundBeganNs;
+    private void runTimed(Event event, long roundStartNs) {
+        long startNs = clockNs.getAsLong();
+        waitedNs = startNs - roundStartNs;
         running = event.owner;
         running.task.called(waitedNs);
         runGuarded(event);
-        long tookNs = clockNs.getAsLong() - beganNs;
-        running.task.ran(tookNs);
+        long elapsedNs = clockNs.getAsLong() - startNs;
+        running.task.ran(elapsedNs);
         Task total = totals.computeIfAbsent(running.kind, _ -> new Task(0));
         total.called(waitedNs);
-        total.ran(tookNs);
+        total.ran(elapsedNs);
         running = null;
     }
 

@@ -95,8 +95,8 @@ final class ShortReads {
                 handler.channelReadComplete(first);
                 return;
             }
-        } catch (Throwable fault) { // like a pipeline, confine the error to its connection
-            pipeline.fireExceptionCaught(fault);
+        } catch (Throwable error) { // like a pipeline, confine the error to its connection
+            pipeline.fireExceptionCaught(error);
         }
         pipeline.fireChannelReadComplete();
     }

@@ -46,7 +46,7 @@ public final class SocketBudget {
     }
 
     /** Returns whether an idle connection must be closed for each new one. */
-    public boolean isShort() {
+    public boolean isExhausted() {
         return high != UNBOUNDED && open.sum() > high;
     }
 }

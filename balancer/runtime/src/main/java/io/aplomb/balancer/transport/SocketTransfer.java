@@ -36,10 +36,10 @@ public final class SocketTransfer {
     /** Receive buffer size, larger than the names of one batch. */
     private static final int MESSAGE_BYTES = 128 * 1024;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** Lowest descriptor number for duplicates, above standard input, output and error. */
-    private static final int LOWEST_COPY = 3;
+    private static final int MIN_DUPLICATE_FD = 3;
 
     private SocketTransfer() {}
 
@@ -91,18 +91,18 @@ public final class SocketTransfer {
 
     /** Responds to the command, then closes the given descriptors. */
     public static void send(int socket, List<Integer> listening) throws IOException {
-        List<Integer> unasked = new ArrayList<>();
+        List<Integer> unexpected = new ArrayList<>();
         try {
             DescriptorPassing.send(socket, number(listening.size()), List.of());
             for (int from = 0; from < listening.size(); from += BATCH) {
                 List<Integer> batch =
                         listening.subList(from, Math.min(listening.size(), from + BATCH));
                 DescriptorPassing.send(socket, names(batch), batch);
-                byte[] _ = receive(socket, Integer.BYTES, unasked);
+                byte[] _ = receive(socket, Integer.BYTES, unexpected);
             }
         } finally {
             closeAll(listening);
-            closeAll(unasked);
+            closeAll(unexpected);
         }
     }
 
@@ -121,7 +121,7 @@ public final class SocketTransfer {
     private static byte[] receive(int socket, int limitBytes, List<Integer> descriptors)
             throws IOException {
         try (Poller poller = Poller.open()) {
-            if (poller.await(List.of(socket), PATIENCE_NS).isEmpty()) {
+            if (poller.await(List.of(socket), TIMEOUT_NS).isEmpty()) {
                 throw new IOException("no answer");
             }
         }
@@ -140,7 +140,7 @@ public final class SocketTransfer {
         List<Integer> copies = new ArrayList<>();
         try {
             for (Listener listener : listeners) {
-                for (Channel channel : listener.passOn()) {
+                for (Channel channel : listener.handOver()) {
                     copies.add(copy(channel));
                 }
             }
@@ -156,7 +156,7 @@ public final class SocketTransfer {
         if (!(channel instanceof UnixChannel unix)) {
             throw new IOException("passing sockets needs epoll");
         }
-        return Descriptors.dupCloseOnExec(unix.fd().intValue(), LOWEST_COPY);
+        return Descriptors.dupCloseOnExec(unix.fd().intValue(), MIN_DUPLICATE_FD);
     }
 
     /** Closes descriptors. The sockets stay open for any other holder. */
@@ -164,8 +164,8 @@ public final class SocketTransfer {
         for (int descriptor : descriptors) {
             try {
                 Descriptors.close(descriptor);
-            } catch (SystemCallException gone) {
-                LOG.debug("descriptor {}", descriptor, gone);
+            } catch (SystemCallException e) {
+                LOG.debug("descriptor {}", descriptor, e);
             }
         }
     }

@@ -102,7 +102,7 @@ final class Socks4Handshake extends ChannelInboundHandlerAdapter {
         fail("SOCKS4 Proxy handshake aborted by server");
     }
 
-    private void fail(String why) {
-        done.tryFailure(new IOException(why));
+    private void fail(String reason) {
+        done.tryFailure(new IOException(reason));
     }
 }

@@ -26,7 +26,7 @@ final class SpareBuffers {
                 }
             };
 
-    private final @Nullable ByteBuf[] kept = new ByteBuf[1 + MAX_SMALL];
+    private final @Nullable ByteBuf[] buffers = new ByteBuf[1 + MAX_SMALL];
     private int smallLent;
 
     /** Returns the calling loop's buffers, which are released when its thread ends. */
@@ -47,32 +47,32 @@ final class SpareBuffers {
     }
 
     /** Makes the write buffers available again, since the last round's output has been flushed. */
-    void beginRound() {
+    void startRound() {
         smallLent = 0;
     }
 
-    private ByteBuf lend(int place, ByteBufAllocator allocator, int bytes) {
-        ByteBuf former = kept[place];
-        if (former != null && former.refCnt() == 1 && former.capacity() == bytes) {
-            return former.clear().retain();
+    private ByteBuf lend(int slot, ByteBufAllocator allocator, int bytes) {
+        ByteBuf previous = buffers[slot];
+        if (previous != null && previous.refCnt() == 1 && previous.capacity() == bytes) {
+            return previous.clear().retain();
         }
-        drop(place);
+        drop(slot);
         ByteBuf fresh = allocator.ioBuffer(bytes);
-        kept[place] = fresh;
+        buffers[slot] = fresh;
         return fresh.retain();
     }
 
-    private void drop(int place) {
-        ByteBuf former = kept[place];
-        kept[place] = null;
-        if (former != null) {
-            former.release();
+    private void drop(int slot) {
+        ByteBuf previous = buffers[slot];
+        buffers[slot] = null;
+        if (previous != null) {
+            previous.release();
         }
     }
 
     void close() {
-        for (int place = 0; place < kept.length; place++) {
-            drop(place);
+        for (int slot = 0; slot < buffers.length; slot++) {
+            drop(slot);
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Objects;
 public final class Splicer {
 
     /** Index of the user-defined writability flag; Netty's traffic shapers use 1 to 3. */
-    private static final int PIPE_WAITS = 4;
+    private static final int WRITABILITY_INDEX = 4;
 
     /** The session that the bytes belong to. */
     public interface Owner {
@@ -23,12 +23,12 @@ public final class Splicer {
         void spliced(int bytes);
 
         /** Returns the maximum number of bytes to splice next. Called after {@link #maySplice}. */
-        default long mostBytes() {
+        default long maxBytes() {
             return Long.MAX_VALUE;
         }
 
         /** Returns whether splicing has ended permanently, even if the connection continues. */
-        default boolean isOver() {
+        default boolean isFinished() {
             return false;
         }
     }
@@ -63,17 +63,17 @@ public final class Splicer {
     }
 
     /** Returns whether the session's handler is the only one, so that no other, such as TLS, needs the bytes. */
-    private static boolean isBare(Channel channel) {
+    private static boolean hasSingleHandler(Channel channel) {
         return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
     }
 
-    boolean isOver() {
-        return owner.isOver();
+    boolean isFinished() {
+        return owner.isFinished();
     }
 
     /** Handles a read event. Returns false if Netty must handle it instead. */
     boolean forward() {
-        if (!isBare(from) || !isBare(to) || !owner.maySplice()) {
+        if (!hasSingleHandler(from) || !hasSingleHandler(to) || !owner.maySplice()) {
             return false;
         }
         if (!to.isWritable()) {
@@ -86,16 +86,16 @@ public final class Splicer {
         }
         int bytes;
         try {
-            bytes = pipe.fill(Addresses.descriptorOf(from), owner.mostBytes());
+            bytes = pipe.fill(Addresses.descriptorOf(from), owner.maxBytes());
         } catch (SystemCallException broken) {
             // A socket reports its error only once, so a later read would see a normal end of
             // input.
-            pool.giveBack(pipe);
+            pool.release(pipe);
             from.pipeline().fireExceptionCaught(broken);
             return true;
         }
         if (bytes == 0) {
-            pool.giveBack(pipe);
+            pool.release(pipe);
             return false;
         }
         owner.spliced(bytes);
@@ -123,7 +123,7 @@ public final class Splicer {
     private void writable(boolean writable) {
         ChannelOutboundBuffer queue = to.unsafe().outboundBuffer();
         if (queue != null) {
-            queue.setUserDefinedWritability(PIPE_WAITS, writable);
+            queue.setUserDefinedWritability(WRITABILITY_INDEX, writable);
         }
     }
 }

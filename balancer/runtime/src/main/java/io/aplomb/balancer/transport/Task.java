@@ -40,8 +40,8 @@ public final class Task implements TaskFacts {
         latencyNs += waitedNs;
     }
 
-    void ran(long tookNs) {
-        cpuNs += tookNs;
+    void ran(long elapsedNs) {
+        cpuNs += elapsedNs;
     }
 
     @Override

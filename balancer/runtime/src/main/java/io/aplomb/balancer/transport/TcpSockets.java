@@ -90,8 +90,8 @@ public final class TcpSockets {
     private static void sendFin(EpollSocketChannel channel) {
         try {
             ((Socket) channel.fd()).shutdown(false, true);
-        } catch (IOException | NotYetConnectedException gone) {
-            LOG.debug("end of {}: {}", channel, gone.toString());
+        } catch (IOException | NotYetConnectedException closed) {
+            LOG.debug("end of {}: {}", channel, closed.toString());
         }
     }
 
@@ -151,10 +151,10 @@ public final class TcpSockets {
 
     /** Creates a socket and sets its options, closing it on failure. Call on a platform thread. @param namespace the network namespace, or null for the thread's own */
     static <C extends Channel> C open(
-            @Nullable String namespace, Supplier<C> maker, Consumer<C> options) throws IOException {
+            @Nullable String namespace, Supplier<C> factory, Consumer<C> options) throws IOException {
         C channel = null;
         try {
-            channel = namespace == null ? maker.get() : Namespaces.inNetwork(namespace, maker);
+            channel = namespace == null ? factory.get() : Namespaces.inNetwork(namespace, factory);
             options.accept(channel);
             return channel;
         } catch (SystemCallException refused) {

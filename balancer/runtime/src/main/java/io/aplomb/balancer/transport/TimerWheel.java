@@ -29,12 +29,12 @@ public final class TimerWheel {
     public void set(Deadline deadline, long dueMs) {
         deadline.dueMs = dueMs;
         if (deadline.slot >= 0) {
-            if (deadline.placedMs <= dueMs) {
+            if (deadline.scheduledMs <= dueMs) {
                 return;
             }
             unlink(deadline);
         }
-        place(deadline);
+        link(deadline);
     }
 
     /** Disarms a deadline. It may stay linked for up to one revolution. */
@@ -114,18 +114,18 @@ public final class TimerWheel {
             return;
         }
         if (deadline.dueMs > nowMs) {
-            place(deadline);
+            link(deadline);
             return;
         }
         deadline.dueMs = Deadline.NEVER;
         deadline.expired(nowMs);
     }
 
-    private void place(Deadline deadline) {
+    private void link(Deadline deadline) {
         long dueTick = Math.max(tick + 1, (deadline.dueMs + TICK_MS - 1) / TICK_MS);
         long placedTick = Math.min(dueTick, tick + SLOTS - 1);
         int slot = (int) (placedTick & (SLOTS - 1));
-        deadline.placedMs = placedTick * TICK_MS;
+        deadline.scheduledMs = placedTick * TICK_MS;
         deadline.slot = slot;
         size++;
         deadline.previous = null;

@@ -32,12 +32,12 @@ public interface TlsContexts {
     ChannelHandler acceptedOn(Bind bind);
 
     /** Returns whether a {@code bind ... ssl} line places the same requirements on clients as a line of a previous configuration did on all clients it admitted. */
-    default boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
+    default boolean admitsAs(Bind bind, TlsContexts previous, Bind previousBind) {
         return false;
     }
 
     /** Returns whether servers are verified against the same trust material that a previous configuration used for all of them. */
-    default boolean verifiesAs(TlsClient settings, TlsContexts former) {
+    default boolean verifiesAs(TlsClient settings, TlsContexts previous) {
         return false;
     }
 

@@ -40,16 +40,16 @@ final class UnixSocketFile {
 
     private final Path path;
     private final Path bound;
-    private final Path former;
+    private final Path backup;
     private @Nullable Object identity;
     private boolean published;
 
     /** Removes any stale temporary file. @throws IOException if the path is a directory or a symbolic link */
     UnixSocketFile(String path) throws IOException {
         this.path = Path.of(path);
-        String beside = path + "." + ProcessHandle.current().pid();
-        this.bound = Path.of(beside + ".tmp");
-        this.former = Path.of(beside + ".bak");
+        String prefix = path + "." + ProcessHandle.current().pid();
+        this.bound = Path.of(prefix + ".tmp");
+        this.backup = Path.of(prefix + ".bak");
         if (Files.exists(this.path, LinkOption.NOFOLLOW_LINKS)
                 && !attributes(this.path).isOther()
                 && !attributes(this.path).isRegularFile()) {
@@ -102,18 +102,18 @@ final class UnixSocketFile {
 
     private void setOwners(@Nullable String user, @Nullable String group) throws IOException {
         UserPrincipalLookupService names = bound.getFileSystem().getUserPrincipalLookupService();
-        String sought = "user " + user;
+        String principal = "user " + user;
         try {
             if (user != null) {
                 Files.setOwner(bound, names.lookupPrincipalByName(user));
             }
-            sought = "group " + group;
+            principal = "group " + group;
             if (group != null) {
                 Files.getFileAttributeView(bound, PosixFileAttributeView.class)
                         .setGroup(names.lookupPrincipalByGroupName(group));
             }
         } catch (UserPrincipalNotFoundException unknown) {
-            throw new IOException("no such " + sought, unknown);
+            throw new IOException("no such " + principal, unknown);
         }
     }
 
@@ -127,10 +127,10 @@ final class UnixSocketFile {
         return permissions;
     }
 
-    /** Renames the socket to its final path. {@link #takeBack} restores the previous socket. */
+    /** Renames the socket to its final path. {@link #rollBack} restores the previous socket. */
     void publish() throws IOException {
         displaceFile();
-        keepFormer();
+        backUpPrevious();
         Files.move(bound, path, StandardCopyOption.ATOMIC_MOVE);
         published = true;
     }
@@ -144,10 +144,10 @@ final class UnixSocketFile {
         }
     }
 
-    private void keepFormer() throws IOException {
-        Files.deleteIfExists(former);
+    private void backUpPrevious() throws IOException {
+        Files.deleteIfExists(backup);
         try {
-            Files.createLink(former, path);
+            Files.createLink(backup, path);
         } catch (NoSuchFileException none) {
             LOG.trace("{} is new", path);
         } catch (IOException | UnsupportedOperationException refused) {
@@ -158,25 +158,25 @@ final class UnixSocketFile {
     }
 
     /** Deletes the backup of the previous socket. */
-    void settle() {
-        delete(former);
+    void commit() {
+        delete(backup);
     }
 
     /** Undoes {@link #publish}, if it was called. */
-    void takeBack() {
+    void rollBack() {
         if (!published) {
             return;
         }
         published = false;
         try {
-            Files.move(former, path, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(backup, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException none) {
             remove();
         }
     }
 
     /** Prevents removal of the file, because another process shares the socket and may keep using it. */
-    void leaveBehind() {
+    void disown() {
         identity = null;
     }
 

@@ -41,9 +41,9 @@ public abstract class VirtualChannel extends AbstractChannel {
         return paused;
     }
 
-    private void pause(boolean wanted) {
-        if (open && paused != wanted) {
-            paused = wanted;
+    private void pause(boolean newPaused) {
+        if (open && paused != newPaused) {
+            paused = newPaused;
             onPauseChanged();
         }
     }

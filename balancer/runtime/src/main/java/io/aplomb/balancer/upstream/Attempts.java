@@ -38,7 +38,7 @@ final class Attempts {
     /** The server of the attempt in progress. */
     private @Nullable ServerRuntime pending;
 
-    private long begunNs;
+    private long startedNs;
     private boolean lastFailed;
 
     private Attempts(Loop loop, BackendRuntime backend, BackendLog log) {
@@ -51,11 +51,11 @@ final class Attempts {
     /** Returns a reporter, or null if nothing in the backend depends on outcomes. */
     static @Nullable Attempts on(BackendRuntime backend, Loop loop, BackendLog log) {
         BackendPart part = backend.part();
-        boolean wanted =
+        boolean needed =
                 part.resilience() != null
                         || part.balance() instanceof Balance.LeastTime
                         || part.balance() instanceof Balance.LoadHeader;
-        return wanted ? new Attempts(loop, backend, log) : null;
+        return needed ? new Attempts(loop, backend, log) : null;
     }
 
     /** Returns whether the circuit breaker allows the request. */
@@ -71,7 +71,7 @@ final class Attempts {
             safeguards.budget().deposit(loop.nowMs());
         }
         if (safeguards.ejections() != null) {
-            safeguards.ejections().review(loop.nowMs(), log);
+            safeguards.ejections().restoreExpired(loop.nowMs(), log);
         }
         return true;
     }
@@ -89,9 +89,9 @@ final class Attempts {
         return false;
     }
 
-    void begin(ServerRuntime server) {
+    void start(ServerRuntime server) {
         pending = server;
-        begunNs = loop.nowNs();
+        startedNs = loop.nowNs();
     }
 
     /** Records an established connection, which counts as success in TCP mode. */
@@ -171,14 +171,14 @@ final class Attempts {
 
     /** Returns the duration of the attempt, which is at least 1 although the loop's clock is constant within a round. */
     private double elapsedUs() {
-        return Math.max(1, (loop.nowNs() - begunNs) / NS_PER_US);
+        return Math.max(1, (loop.nowNs() - startedNs) / NS_PER_US);
     }
 
     private void count(Counter counter) {
         backend.counters().increment(loop.index(), counter);
     }
 
-    private void warn(String what) {
-        log.warn(backend, "Backend %s: %s.".formatted(backend.name(), what));
+    private void warn(String message) {
+        log.warn(backend, "Backend %s: %s.".formatted(backend.name(), message));
     }
 }

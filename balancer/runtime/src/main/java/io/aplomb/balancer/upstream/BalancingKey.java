@@ -5,7 +5,7 @@ import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.upstream.balance.BalanceKeys;
 import io.aplomb.balancer.upstream.balance.KeyRange;
 import io.aplomb.balancer.upstream.balance.Selection;
@@ -28,8 +28,8 @@ public final class BalancingKey {
     private BalancingKey() {}
 
     /** Sets the hash key, unless the request has nothing to hash. */
-    public static void fill(Balance balance, Stream stream, Wish wish) {
-        Selection selection = wish.selection();
+    public static void fill(Balance balance, Stream stream, ServerRequest serverRequest) {
+        Selection selection = serverRequest.selection();
         HttpHead head = stream.requestHead();
         switch (balance) {
             case Balance.RoundRobin _,
@@ -55,8 +55,8 @@ public final class BalancingKey {
                     rdpCookie(name, stream.requestPayload(), selection);
             case Balance.Hash hash -> {
                 Value value = hash.key().evaluate(stream, SampleType.BIN);
-                if (value instanceof Value.BinaryValue(byte[] octets)) {
-                    selection.key(octets);
+                if (value instanceof Value.BinaryValue(byte[] bytes)) {
+                    selection.key(bytes);
                 }
             }
         }
@@ -89,16 +89,16 @@ public final class BalancingKey {
         if (head == null) {
             return;
         }
-        byte[] wanted = name.getBytes(StandardCharsets.ISO_8859_1);
+        byte[] nameBytes = name.getBytes(StandardCharsets.ISO_8859_1);
         byte[] bytes = head.array();
         KeyRange range =
-                BalanceKeys.parameter(bytes, head.queryOffset(), head.queryLength(), wanted);
+                BalanceKeys.parameter(bytes, head.queryOffset(), head.queryLength(), nameBytes);
         Payload body = stream.requestBody();
         if (range.isPresent()) {
             selection.key(bytes, range);
         } else if (checkPost && head.methodToken() == HttpMethod.POST && body != null) {
             byte[] posted = body.slice(0, body.length());
-            selection.key(posted, BalanceKeys.parameter(posted, 0, posted.length, wanted));
+            selection.key(posted, BalanceKeys.parameter(posted, 0, posted.length, nameBytes));
         }
     }
 

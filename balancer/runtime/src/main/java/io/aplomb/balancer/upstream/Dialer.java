@@ -46,8 +46,8 @@ public final class Dialer {
         try {
             SocketAddress remote = connections.address(targetOf(server, stream));
             return connect(server, stream, handler, remote);
-        } catch (IOException impossible) {
-            handler.failed(impossible);
+        } catch (IOException e) {
+            handler.failed(e);
             return null;
         }
     }
@@ -55,9 +55,9 @@ public final class Dialer {
     private Channel connect(
             ServerRuntime server, Stream stream, ServerHandler handler, SocketAddress remote)
             throws IOException {
-        ChannelFuture connecting = begin(server, stream, remote);
+        ChannelFuture connecting = startConnect(server, stream, remote);
         Channel channel = connecting.channel();
-        ByteBuf greeting = ProxyProtocol.header(server.config().sendProxy(), stream, loop);
+        ByteBuf proxyHeader = ProxyProtocol.header(server.config().sendProxy(), stream, loop);
         TlsClient tlsClient = server.tls();
         Server.Protocol forced = forcedProtocol(server, stream);
         if (tlsClient != null && forced != null) {
@@ -86,8 +86,8 @@ public final class Dialer {
         connecting.addListener(
                 _ -> {
                     if (!connecting.isSuccess()) {
-                        if (greeting != null) {
-                            greeting.release();
+                        if (proxyHeader != null) {
+                            proxyHeader.release();
                         }
                         if (ssl != null) {
                             ReferenceCountUtil.release(ssl.engine());
@@ -97,28 +97,28 @@ public final class Dialer {
                         handler.failed(cause);
                         return;
                     }
-                    if (greeting != null) {
-                        ChannelFuture _ = channel.writeAndFlush(greeting);
+                    if (proxyHeader != null) {
+                        ChannelFuture _ = channel.writeAndFlush(proxyHeader);
                     }
                     if (ssl == null) {
                         handler.established();
                     } else {
-                        shakeHands(server, channel, ssl, handler);
+                        startTlsHandshake(server, channel, ssl, handler);
                     }
                 });
         return channel;
     }
 
-    private ChannelFuture begin(ServerRuntime server, Stream stream, SocketAddress remote)
+    private ChannelFuture startConnect(ServerRuntime server, Stream stream, SocketAddress remote)
             throws IOException {
         if (remote instanceof InetSocketAddress inet) {
             Server config = server.config();
-            boolean speaksFirst =
+            boolean sendsFirst =
                     server.backendRuntime().config().mode() == Proxy.Mode.HTTP
                             || server.tls() != null
                             || config.sendProxy().version() != SendProxy.Version.NONE;
             return connections.connect(
-                    new Outbound(inet, config.connect(), shownSource(config, stream), speaksFirst),
+                    new Outbound(inet, config.connect(), transparentSource(config, stream), sendsFirst),
                     loop);
         }
         Channel channel = connections.newConnection(remote);
@@ -133,7 +133,7 @@ public final class Dialer {
     }
 
     /** Returns the address that {@code usesrc} takes from a stream, or null. */
-    private static EndpointSpec.@Nullable Inet shownSource(Server config, Stream stream) {
+    private static EndpointSpec.@Nullable Inet transparentSource(Server config, Stream stream) {
         ConnectOptions.Source source = config.connect().source();
         ConnectOptions.Foreign foreign = source == null ? null : source.foreign();
         if (foreign == null) {
@@ -154,7 +154,7 @@ public final class Dialer {
         return address == null ? null : new EndpointSpec.Inet(address, port);
     }
 
-    private void shakeHands(
+    private void startTlsHandshake(
             ServerRuntime server, Channel channel, SslHandler ssl, ServerHandler handler) {
         TlsFacts facts = TlsSessionFacts.connecting(channel, ssl);
         SocketAddress local = channel.localAddress();
@@ -207,8 +207,8 @@ public final class Dialer {
     public static @Nullable String sharingKey(ServerRuntime server, Stream stream) {
         Server config = server.config();
         TlsClient tls = server.tls();
-        SendProxy greeting = config.sendProxy();
-        boolean own = greeting.version() != SendProxy.Version.NONE;
+        SendProxy proxyHeader = config.sendProxy();
+        boolean sendsProxyHeader = proxyHeader.version() != SendProxy.Version.NONE;
         SampleExpression poolName = config.poolName();
         String name =
                 poolName != null
@@ -218,17 +218,17 @@ public final class Dialer {
                 server.usesClientPort()
                         || (server.endpoint() instanceof EndpointSpec.Inet(IpAddress address, _)
                                 && isAny(address));
-        EndpointSpec shown = shownSource(config, stream);
+        EndpointSpec sourceAddress = transparentSource(config, stream);
         boolean forced = forcedProtocol(server, stream) != null;
-        if (!own && name == null && !follows && shown == null && !forced) {
+        if (!sendsProxyHeader && name == null && !follows && sourceAddress == null && !forced) {
             return server.movedTo();
         }
         StringBuilder key =
                 new StringBuilder(tls == null ? "" : "ssl|").append(forced ? "ws|" : "");
-        if (shown != null) {
-            key.append(shown.text()).append('|');
+        if (sourceAddress != null) {
+            key.append(sourceAddress.text()).append('|');
         }
-        if (own) {
+        if (sendsProxyHeader) {
             StreamConnection client = stream.client();
             key.append(client.source()).append('|').append(client.sourcePort()).append('|');
             key.append(client.destination())
@@ -237,10 +237,10 @@ public final class Dialer {
                     .append('|');
             // Such a header is specific to the request, or to one client of a unix socket.
             boolean ofRequest =
-                    (client.source() == null && !greeting.details().isEmpty())
-                            || !greeting.fields().isEmpty();
-            key.append(ofRequest ? stream.figures().requestCounter() : "").append('|');
-            if (greeting.details().contains(SendProxy.Detail.UNIQUE_ID)) {
+                    (client.source() == null && !proxyHeader.details().isEmpty())
+                            || !proxyHeader.fields().isEmpty();
+            key.append(ofRequest ? stream.metrics().requestCounter() : "").append('|');
+            if (proxyHeader.details().contains(SendProxy.Detail.UNIQUE_ID)) {
                 key.append(stream.uniqueId()).append('|');
             }
         }
@@ -252,6 +252,6 @@ public final class Dialer {
 
     /** Returns the reason for a failure, for the log. */
     public static String reason(Throwable cause) {
-        return Addresses.systemWords(String.valueOf(cause.getMessage()));
+        return Addresses.systemMessage(String.valueOf(cause.getMessage()));
     }
 }

@@ -16,7 +16,7 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.Ticket;
 import io.aplomb.balancer.state.Waiter;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
@@ -62,7 +62,7 @@ public final class Dispatch {
         long waitingBytes();
 
         /** Sets the key that the backend's load balancing algorithm needs. */
-        void fillKey(BackendRuntime backend, Wish wish);
+        void fillKey(BackendRuntime backend, ServerRequest serverRequest);
     }
 
     /** Progress of the dispatch. */
@@ -84,18 +84,18 @@ public final class Dispatch {
     private final Loop loop;
     private final Stream stream;
     private final Owner owner;
-    private final Wish wish;
+    private final ServerRequest serverRequest;
     private final Assignment assignment = new Assignment();
     private final Deadline deadline =
             new Deadline() {
                 @Override
                 protected void expired(long nowMs) {
-                    timeIsOver();
+                    onTimeout();
                 }
             };
 
     private State state = State.IDLE;
-    private Place place = new Place();
+    private QueueEntry queueEntry = new QueueEntry();
     private @Nullable Ticket ticket;
     private @Nullable BackendRuntime backend;
     private @Nullable ServerRuntime server;
@@ -111,38 +111,38 @@ public final class Dispatch {
     private final BackendLog log;
     private @Nullable Attempts results;
 
-    public Dispatch(Loop loop, Stream stream, Wish wish, BackendLog log, Owner owner) {
+    public Dispatch(Loop loop, Stream stream, ServerRequest serverRequest, BackendLog log, Owner owner) {
         this.log = log;
         this.loop = loop;
         this.stream = stream;
-        this.wish = wish;
+        this.serverRequest = serverRequest;
         this.owner = owner;
         this.hold = new Hold(loop, stream);
     }
 
     /** Entry in a queue. It is replaced after each use, because a late grant may still arrive. */
-    private final class Place implements Waiter {
+    private final class QueueEntry implements Waiter {
         @Override
         public void granted(ServerRuntime grantedServer, int position) {
             loop.execute(() -> onGranted(this, grantedServer, position));
         }
 
         @Override
-        public void sentBack(int position) {
+        public void redispatch(int position) {
             loop.execute(() -> onSentBack(this, position));
         }
     }
 
     /** Starts the dispatch to a backend. */
-    public void begin(BackendRuntime target) {
+    public void start(BackendRuntime target) {
         Check.state(state == State.IDLE, "a dispatch is already in progress");
         backend = target;
         BackendRuntime newer = target.successor();
-        confined = newer != null && stream.entrance().isClosed() && newer.reachesBeyond(target);
+        confined = newer != null && stream.acceptingListener().isClosed() && newer.hasAddressNotIn(target);
         previousServer = null;
         attempts = 0;
         replays = 0;
-        hold.begin(target);
+        hold.start(target);
         results = Attempts.on(target, loop, log);
         if (results != null && !results.admit()) {
             fail(ErrorKind.CIRCUIT_OPEN);
@@ -163,12 +163,12 @@ public final class Dispatch {
     }
 
     /** Returns the time left in the current state in milliseconds, or -1 for no limit. */
-    public long leftMs() {
-        return loop.leftMs(deadline);
+    public long remainingMs() {
+        return loop.remainingMs(deadline);
     }
 
     /** Returns the error to record if the client disconnects now. */
-    public ErrorKind abortedHere() {
+    public ErrorKind clientAbortError() {
         return phase() == Phase.QUEUE ? ErrorKind.QUEUE_ABORTED : ErrorKind.CONNECT_ABORTED;
     }
 
@@ -178,7 +178,7 @@ public final class Dispatch {
     }
 
     /** Returns whether a connection is being acquired. */
-    public boolean isUnderWay() {
+    public boolean isInProgress() {
         return state != State.IDLE && state != State.CONNECTED;
     }
 
@@ -187,8 +187,8 @@ public final class Dispatch {
     }
 
     private int retries() {
-        int ruled = stream.ruleState().retries();
-        return ruled >= 0 ? ruled : backend().part().retries();
+        int override = stream.ruleState().retries();
+        return override >= 0 ? override : backend().part().retries();
     }
 
     private @Nullable BackendRuntime successor() {
@@ -205,7 +205,7 @@ public final class Dispatch {
         return backend();
     }
 
-    private @Nullable ServerRuntime namesake(@Nullable ServerRuntime known) {
+    private @Nullable ServerRuntime sameNameInBackend(@Nullable ServerRuntime known) {
         return known == null || known.backendRuntime() == backend
                 ? known
                 : backend().server(known.name());
@@ -214,24 +214,24 @@ public final class Dispatch {
     private void choose() {
         state = State.CHOOSING;
         BackendRuntime target = newestBackend();
-        wish.reset(loop.nowMs());
-        wish.priority(stream.priorityClass(), stream.priorityOffsetMs());
-        wish.bound(isBound());
+        serverRequest.reset(loop.nowMs());
+        serverRequest.priority(stream.priorityClass(), stream.priorityOffsetMs());
+        serverRequest.bound(isBound());
         if (persistent) {
             PersistenceState persistence = stream.persistence();
-            wish.prefer(namesake(persistence.preferred()), persistence.evenIfDown());
+            serverRequest.prefer(sameNameInBackend(persistence.preferred()), persistence.evenIfDown());
         } else if (previousServer == null) {
-            wish.prefer(LastServer.preferred(target, stream), false);
+            serverRequest.prefer(LastServer.preferred(target, stream), false);
         }
-        ServerRuntime failed = namesake(previousServer);
+        ServerRuntime failed = sameNameInBackend(previousServer);
         if (failed != null) {
-            wish.selection().avoid(failed);
+            serverRequest.selection().avoid(failed);
         }
-        owner.fillKey(target, wish);
-        target.assign(wish, place, assignment);
+        owner.fillKey(target, serverRequest);
+        target.assign(serverRequest, queueEntry, assignment);
         if (assignment.outcome() == Assignment.Outcome.NO_SERVER
                 && hold.mayWait(owner.waitingBytes())) {
-            target.assign(wish.waitForServers(), place, assignment);
+            target.assign(serverRequest.waitForServers(), queueEntry, assignment);
         }
         switch (assignment.outcome()) {
             case ASSIGNED -> {
@@ -270,9 +270,9 @@ public final class Dispatch {
         }
     }
 
-    private void queued(Ticket given) {
-        ticket = given;
-        ServerRuntime chosen = given.server();
+    private void queued(Ticket newTicket) {
+        ticket = newTicket;
+        ServerRuntime chosen = newTicket.server();
         if (chosen != null) {
             countChoice(chosen);
         }
@@ -280,12 +280,12 @@ public final class Dispatch {
             return;
         }
         state = State.QUEUED;
-        stream.server(given.server());
+        stream.server(newTicket.server());
         if (successor() != null) {
-            backend().sendWaitersBack(); // a reload happened between selection and queuing
+            backend().redispatchWaiters(); // a reload happened between selection and queuing
         }
-        if (hold.isInside()) {
-            loop.armIn(deadline, Math.max(1, hold.leftMs()));
+        if (hold.isHeld()) {
+            loop.armIn(deadline, Math.max(1, hold.remainingMs()));
         } else {
             armQueueTimeout();
         }
@@ -296,8 +296,8 @@ public final class Dispatch {
         loop.armIn(deadline, timeouts.queueMs() > 0 ? timeouts.queueMs() : timeouts.connectMs());
     }
 
-    private void onGranted(Place granted, ServerRuntime grantedServer, int position) {
-        if (granted != place || state != State.QUEUED) {
+    private void onGranted(QueueEntry granted, ServerRuntime grantedServer, int position) {
+        if (granted != queueEntry || state != State.QUEUED) {
             var _ = grantedServer.backendRuntime().release(grantedServer);
             return;
         }
@@ -305,10 +305,10 @@ public final class Dispatch {
         assigned(grantedServer);
     }
 
-    private void onSentBack(Place returned, int position) {
-        if (returned == place && state == State.QUEUED) {
+    private void onSentBack(QueueEntry returned, int position) {
+        if (returned == queueEntry && state == State.QUEUED) {
             boolean reloaded = successor() != null;
-            long leftMs = leftMs();
+            long leftMs = remainingMs();
             if (!reloaded) {
                 previousServer = stream.serverRuntime();
             }
@@ -323,10 +323,10 @@ public final class Dispatch {
 
     private void leaveQueue(int position) {
         Ticket held = Check.present(ticket, "ticket");
-        stream.figures().queued(held.server() != null, position);
+        stream.metrics().queued(held.server() != null, position);
         loop.disarm(deadline);
         ticket = null;
-        place = new Place();
+        queueEntry = new QueueEntry();
     }
 
     private void assigned(ServerRuntime chosen) {
@@ -337,7 +337,7 @@ public final class Dispatch {
         previousServer = null;
         server = chosen;
         stream.server(chosen);
-        stream.figures().onServer();
+        stream.metrics().onServer();
         stream.timers().queueDone(loop.nowNs());
         dial();
     }
@@ -360,7 +360,7 @@ public final class Dispatch {
         loop.armIn(deadline, backend().config().timeouts().connectMs());
         ServerRuntime target = Check.present(server, "server to dial");
         if (results != null) {
-            results.begin(target);
+            results.start(target);
         }
         owner.dial(target);
     }
@@ -379,14 +379,14 @@ public final class Dispatch {
     }
 
     /** Reports the head of the server's final response. */
-    public void answered(HttpHead response) {
+    public void responseReceived(HttpHead response) {
         if (results != null) {
             results.answered(response);
         }
     }
 
-    /** Reports that the server sent no valid response. Has no effect after {@link #answered}. */
-    public void unanswered() {
+    /** Reports that the server sent no valid response. Has no effect after {@link #responseReceived}. */
+    public void noResponse() {
         if (results != null) {
             results.failed();
         }
@@ -410,7 +410,7 @@ public final class Dispatch {
         loop.disarm(deadline);
         ServerRuntime failed = Check.present(server, "dialled server");
         failed.observer().connectionFailed();
-        unanswered();
+        noResponse();
         if (!backend().part().retryOn().contains(RetryCondition.CONN_FAILURE) || !takeRetry()) {
             if (hold.mayWait(owner.waitingBytes())) {
                 // The health checks, if any, have not yet detected that the server is down.
@@ -419,35 +419,35 @@ public final class Dispatch {
                 turnAround();
                 return;
             }
-            giveBackSlot();
+            releaseSlot();
             fail(failure);
             return;
         }
         tryAgain(failed, failure == ErrorKind.CONNECT_FAILED);
     }
 
-    /** Sends the request again ({@code retry-on}). @param leave releases the current connection before the next is requested @return false, with nothing changed, if no retry remains */
-    public boolean retryRequest(Runnable leave) {
+    /** Sends the request again ({@code retry-on}). @param releaseConnection releases the current connection before the next is requested @return false, with nothing changed, if no retry remains */
+    public boolean retryRequest(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "retry without a connection");
         if (!takeRetry()) {
             return false;
         }
         ServerRuntime failed = Check.present(server, "server");
-        leave.run();
-        failed.observer().triedElsewhere();
+        releaseConnection.run();
+        failed.observer().retriedElsewhere();
         tryAgain(failed, false);
         return true;
     }
 
-    /** Resends a safely repeatable request after its server failed without responding, to another server if there is one ({@code option hold}). Limited by {@code retries}, so that a request that crashes servers cannot crash them all. @param leave as for {@link #retryRequest} @return false, with nothing changed, if the limit is reached */
-    public boolean replay(Runnable leave) {
+    /** Resends a safely repeatable request after its server failed without responding, to another server if there is one ({@code option hold}). Limited by {@code retries}, so that a request that crashes servers cannot crash them all. @param releaseConnection as for {@link #retryRequest} @return false, with nothing changed, if the limit is reached */
+    public boolean replay(Runnable releaseConnection) {
         Check.state(state == State.CONNECTED, "replay without a connection");
         if (replays >= retries()) {
             return false;
         }
-        leave.run();
+        releaseConnection.run();
         replays++;
-        stream.figures().retried();
+        stream.metrics().retried();
         stream.timers().forgetConnection();
         leaveServer(Check.present(server, "server"));
         choose();
@@ -464,12 +464,12 @@ public final class Dispatch {
     private void tryAgain(ServerRuntime failed, boolean refused) {
         attempts++;
         stream.serverConnected(false);
-        stream.figures().retried();
+        stream.metrics().retried();
         stream.timers().forgetConnection();
         BackendPart part = backend().part();
         if (mayChange(failed, part)) {
             leaveServer(failed);
-            if (refused && !failed.isResting() && !failed.isEjected() && !isSpreading(part)) {
+            if (refused && !failed.isSuspended() && !failed.isEjected() && !hasInterchangeableServers(part)) {
                 turnAround();
             } else {
                 choose();
@@ -514,15 +514,15 @@ public final class Dispatch {
         if (!failed.usable()) {
             return true;
         }
-        boolean itsTurn =
+        boolean redispatchDue =
                 interval > 0
                         ? attempts % interval == 0
                         : attempts % Math.max(1, retries() + 1 + interval) == 0;
-        return itsTurn || (!persistent && isSpreading(part));
+        return redispatchDue || (!persistent && hasInterchangeableServers(part));
     }
 
     /** Returns whether the algorithm treats the servers as interchangeable, so that waiting for this one is pointless. */
-    private boolean isSpreading(BackendPart part) {
+    private boolean hasInterchangeableServers(BackendPart part) {
         return backend().usableServers() > 1
                 && switch (part.balance()) {
                     case Balance.RoundRobin _,
@@ -550,7 +550,7 @@ public final class Dispatch {
                 };
     }
 
-    private void timeIsOver() {
+    private void onTimeout() {
         switch (state) {
             case QUEUED -> queueTimeout();
             case DIALLING -> {
@@ -571,20 +571,20 @@ public final class Dispatch {
     /** Handles a queue timeout. A held request becomes an ordinary queued one if servers are up again, and vice versa. */
     private void queueTimeout() {
         if (backend().usableServers() > 0) {
-            if (hold.isInside()) {
+            if (hold.isHeld()) {
                 hold.leave();
                 armQueueTimeout();
                 return;
             }
         } else if (hold.mayWait(owner.waitingBytes())) {
-            loop.armIn(deadline, hold.leftMs());
+            loop.armIn(deadline, hold.remainingMs());
             return;
         }
-        giveUpPlace();
+        cancelQueueEntry();
         fail(ErrorKind.QUEUE_TIMEOUT);
     }
 
-    private void giveUpPlace() {
+    private void cancelQueueEntry() {
         // If it is too late to cancel, the grant finds an outdated queue entry and releases the
         // slot.
         leaveQueue(backend().cancel(Check.present(ticket, "ticket")));
@@ -594,7 +594,7 @@ public final class Dispatch {
     private void fail(ErrorKind failure) {
         state = State.IDLE;
         server = null;
-        hold.giveUp();
+        hold.fail();
         endAttempts(true);
         owner.unreachable(failure);
     }
@@ -603,23 +603,23 @@ public final class Dispatch {
     public void release() {
         endAttempts(false);
         stop();
-        hold.giveUp();
+        hold.fail();
     }
 
     private void stop() {
         if (state == State.QUEUED) {
-            giveUpPlace();
+            cancelQueueEntry();
         }
         loop.disarm(deadline);
         state = State.IDLE;
-        giveBackSlot();
+        releaseSlot();
     }
 
-    private void giveBackSlot() {
+    private void releaseSlot() {
         ServerRuntime held = server;
         server = null;
         if (held != null) {
-            stream.figures().leftServer(held.backendRuntime().release(held));
+            stream.metrics().leftServer(held.backendRuntime().release(held));
         }
     }
 

@@ -26,7 +26,7 @@ public final class FailedHandshake extends SSLException {
     }
 
     /** Records a failed attempt in the stream, for {@code bc_err} and {@code ssl_bc_err}. */
-    public static void note(Throwable cause, Stream stream) {
+    public static void record(Throwable cause, Stream stream) {
         StreamConnection side = stream.serverSide();
         stream.serverConnected(cause instanceof FailedHandshake || cause instanceof FailedDial);
         if (cause instanceof FailedDial failed) {
@@ -45,7 +45,7 @@ public final class FailedHandshake extends SSLException {
     }
 
     /** Records a TLS failure after the handshake. In TLS 1.3, that is how a client learns that its certificate was rejected (RFC 8446 section 4.4.2.4). */
-    public static void noteLater(Throwable cause, Stream stream) {
+    public static void recordLateFailure(Throwable cause, Stream stream) {
         if (stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.failedLater(cause)) {
             stream.serverSide().error(TlsFailure.FATAL.code(), TlsFailure.FATAL.text());
@@ -53,7 +53,7 @@ public final class FailedHandshake extends SSLException {
     }
 
     /** Returns whether the server rejected the client certificate, which counts as a connection failure rather than a response failure. */
-    public static boolean endedLater(Stream stream) {
+    public static boolean isCertificateRejected(Stream stream) {
         return stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.certificateRefused();
     }

@@ -19,7 +19,7 @@ final class LastServer {
         ServerRuntime last = stream.lastServer(backend);
         boolean fits =
                 last != null
-                        && anyWillDo(backend)
+                        && allowsAnyServer(backend)
                         && last.backendRuntime() == backend
                         && last.usable()
                         && (last.config().maxQueue() == 0 || !last.queueFull())
@@ -27,7 +27,7 @@ final class LastServer {
         return fits ? last : null;
     }
 
-    private static boolean anyWillDo(BackendRuntime backend) {
+    private static boolean allowsAnyServer(BackendRuntime backend) {
         return switch (backend.part().balance()) {
             case Balance.RoundRobin _,
                     Balance.SmoothRoundRobin _,

@@ -35,8 +35,8 @@ final class ProxyFieldWriter {
         this.stream = stream;
     }
 
-    void write(SendProxy wanted) {
-        Set<Detail> details = wanted.details();
+    void write(SendProxy config) {
+        Set<Detail> details = config.details();
         TlsFacts tls = stream.client().tls();
         if (details.contains(Detail.CRC32C)) {
             out.writeByte(ProxyFields.CRC32C).writeShort(Integer.BYTES);
@@ -45,10 +45,10 @@ final class ProxyFieldWriter {
         }
         field(ProxyFields.ALPN, tls == null ? null : tls.alpn());
         if (details.contains(Detail.AUTHORITY)) {
-            String told = stream.client().proxyField(ProxyFields.AUTHORITY);
+            String received = stream.client().proxyField(ProxyFields.AUTHORITY);
             field(
                     ProxyFields.AUTHORITY,
-                    told != null ? told : tls == null ? null : tls.serverName());
+                    received != null ? received : tls == null ? null : tls.serverName());
         }
         if (details.contains(Detail.UNIQUE_ID)) {
             field(ProxyFields.UNIQUE_ID, Objects.requireNonNullElse(stream.uniqueId(), ""));
@@ -56,7 +56,7 @@ final class ProxyFieldWriter {
         if (details.contains(Detail.SSL)) {
             tls(tls, details);
         }
-        for (SendProxy.Field field : wanted.fields()) {
+        for (SendProxy.Field field : config.fields()) {
             StringBuilder value = new StringBuilder();
             field.value().render(stream, value);
             field(field.type(), value.toString());

@@ -23,30 +23,30 @@ public final class ProxyProtocol {
     private static final int V2_UNSPECIFIED = 0x00;
     private static final int V2_TCP_OVER_V4 = 0x11;
     private static final int V2_TCP_OVER_V6 = 0x21;
-    private static final int V2_LENGTH_AT = 14;
+    private static final int V2_LENGTH_OFFSET = 14;
     private static final int V2_HEAD_BYTES = 16;
-    private static final int LONGEST_BYTES = 128;
+    private static final int INITIAL_CAPACITY_BYTES = 128;
 
     private ProxyProtocol() {}
 
     /** Returns the header, or null if none is configured. */
-    static @Nullable ByteBuf header(SendProxy wanted, Stream stream, Loop loop) {
-        return switch (wanted.version()) {
+    static @Nullable ByteBuf header(SendProxy config, Stream stream, Loop loop) {
+        return switch (config.version()) {
             case NONE -> null;
-            case V1 -> v1(stream.client(), loop.allocator().ioBuffer(LONGEST_BYTES));
-            case V2 -> v2(wanted, stream, loop);
+            case V1 -> v1(stream.client(), loop.allocator().ioBuffer(INITIAL_CAPACITY_BYTES));
+            case V2 -> v2(config, stream, loop);
         };
     }
 
     /** Returns the header for a health check, which has no client and describes its own connection. @param version the version used for the server's traffic; version 1 is used if there is none @param neverLocal whether version 2 includes the addresses instead of the LOCAL command */
     public static byte[] ofCheck(
             SendProxy.Version version, StreamConnection own, boolean neverLocal) {
-        ByteBuf out = Unpooled.buffer(LONGEST_BYTES);
+        ByteBuf out = Unpooled.buffer(INITIAL_CAPACITY_BYTES);
         if (version != SendProxy.Version.V2) {
             return ByteBufUtil.getBytes(v1(own, out));
         }
         addresses(out.writeBytes(V2_SIGNATURE), neverLocal ? own : new StreamConnection());
-        return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_AT, out.writerIndex() - V2_HEAD_BYTES));
+        return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_OFFSET, out.writerIndex() - V2_HEAD_BYTES));
     }
 
     /** Returns a header without addresses, or an empty array if none is configured. */
@@ -76,14 +76,14 @@ public final class ProxyProtocol {
         return out;
     }
 
-    private static ByteBuf v2(SendProxy wanted, Stream stream, Loop loop) {
-        ByteBuf out = loop.allocator().ioBuffer(LONGEST_BYTES);
+    private static ByteBuf v2(SendProxy config, Stream stream, Loop loop) {
+        ByteBuf out = loop.allocator().ioBuffer(INITIAL_CAPACITY_BYTES);
         int start = out.writerIndex();
         out.writeBytes(V2_SIGNATURE);
         addresses(out, stream.client());
         ProxyFieldWriter fields = new ProxyFieldWriter(out, stream);
-        fields.write(wanted);
-        out.setShort(start + V2_LENGTH_AT, out.writerIndex() - start - V2_HEAD_BYTES);
+        fields.write(config);
+        out.setShort(start + V2_LENGTH_OFFSET, out.writerIndex() - start - V2_HEAD_BYTES);
         fields.finish(start);
         return out;
     }

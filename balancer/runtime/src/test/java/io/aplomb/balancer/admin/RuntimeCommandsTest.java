@@ -39,7 +39,7 @@ class RuntimeCommandsTest {
 
     static RuntimeCommands commands(SampleProxies sample, SessionDirectory sessions) {
         return new RuntimeCommands(
-                new RuntimeCommands.Surroundings(
+                new RuntimeCommands.Context(
                         sample::running,
                         List::of,
                         sample.reader(),
@@ -54,7 +54,7 @@ class RuntimeCommandsTest {
                         new CertificateRenewals(InstantSource.system()),
                         _ -> "",
                         new Rings(),
-                        new Diagnosis(new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
+                        new DebugContext(new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
                         () -> {
                             throw new AssertionError("no engine here");
                         },
@@ -167,8 +167,8 @@ class RuntimeCommandsTest {
                 "show servers state nope | Can't find backend.",
                 "show table nope | No such table"
             })
-    void answer_ofEachCommand_isHaproxys(String line, String answer) {
-        assertThat(commands.run(line, session)).isEqualTo(answer + "\n\n");
+    void response_eachCommand_matchesHaproxy(String line, String response) {
+        assertThat(commands.run(line, session)).isEqualTo(response + "\n\n");
     }
 
     @Test
@@ -192,8 +192,8 @@ class RuntimeCommandsTest {
                 "set server app/s1 weight 5x | Trailing garbage in weight string",
                 "set maxconn server app/s1 5x | Trailing garbage in maxconn string"
             })
-    void answer_thatHaproxyGivesWithoutEndOfLine_isTheSame(String line, String answer) {
-        assertThat(commands.run(line, session)).isEqualTo(answer + "\n");
+    void response_withoutLineTerminator_matchesHaproxy(String line, String response) {
+        assertThat(commands.run(line, session)).isEqualTo(response + "\n");
     }
 
     @Test
@@ -225,7 +225,7 @@ class RuntimeCommandsTest {
     }
 
     @Test
-    void frontend_shutDown_staysSo() {
+    void frontend_shutDown_staysStopped() {
         assertThat(commands.run("shutdown frontend web", session)).isEqualTo("\n");
         assertThat(commands.run("enable frontend web", session))
                 .isEqualTo("Frontend was previously shut down, cannot enable.\n\n");
@@ -238,7 +238,7 @@ class RuntimeCommandsTest {
     }
 
     @Test
-    void level_lowered_deniesWhatItMayNot() {
+    void level_lowered_deniesPrivilegedCommands() {
         assertThat(commands.run("operator;set weight app/s1 5", session))
                 .isEqualTo("\nPermission denied\n\n");
         assertThat(commands.run("user;show sess", session)).isEqualTo("\nPermission denied\n\n");
@@ -247,7 +247,7 @@ class RuntimeCommandsTest {
     }
 
     @Test
-    void showHealth_tellsWhatDoesNotServe() {
+    void showHealth_reportsUnresponsiveLoopsAndUnboundListeners() {
         assertThat(commands.run("show health", session))
                 .isEqualTo("Status: down\nLoops: 1/2\nListeners: 3/3\n\n");
         assertThat(new Liveness(2, 2, 3, 3).isUp()).isTrue();

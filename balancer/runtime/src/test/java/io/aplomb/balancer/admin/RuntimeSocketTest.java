@@ -36,7 +36,7 @@ class RuntimeSocketTest {
 
     private final RuntimeCommands commands = RuntimeCommandsTest.commands(new SampleProxies());
     private final Loops loops = Loops.start(Transport.best(), 1);
-    private final Gauge conversations = new Gauge();
+    private final Gauge connections = new Gauge();
 
     @TempDir private Path directory;
 
@@ -52,7 +52,7 @@ class RuntimeSocketTest {
         assertThat(listener.localAddress()).isEqualTo(new DomainSocketAddress(path.toString()));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
                 .isEqualTo("rw-------");
-        assertThat(ask(path, "show version\n")).isEqualTo("2.6.12\n\n");
+        assertThat(execute(path, "show version\n")).isEqualTo("2.6.12\n\n");
         assertThat(listener.isBound()).isTrue();
         listener.close();
         assertThat(listener.isBound()).isFalse();
@@ -71,21 +71,21 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void unixSocket_givenUp_leavesThePathToTheFormerOne() throws Exception {
+    void unixSocket_abandoned_restoresThePreviousSocket() throws Exception {
         Path path = directory.resolve("admin.sock");
         open(path.toString(), 10_000);
         Listener second = opened(path + " mode 666", 10_000);
         second.publish();
-        second.giveUp();
-        assertThat(ask(path, "show version\n")).isEqualTo("2.6.12\n\n");
+        second.rollBack();
+        assertThat(execute(path, "show version\n")).isEqualTo("2.6.12\n\n");
         assertThat(files()).containsExactly("admin.sock");
     }
 
     @Test
-    void unixSocket_onAFile_putsItAside() throws Exception {
+    void unixSocket_onAFile_renamesTheFile() throws Exception {
         Path path = Files.writeString(directory.resolve("admin.sock"), "keep me");
         open(path.toString(), 10_000);
-        assertThat(ask(path, "show version\n")).isEqualTo("2.6.12\n\n");
+        assertThat(execute(path, "show version\n")).isEqualTo("2.6.12\n\n");
         assertThat(directory.resolve("admin.sock.displaced")).hasContent("keep me");
     }
 
@@ -108,7 +108,7 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void prompt_toggled_keepsTheConversation() throws Exception {
+    void prompt_toggled_keepsTheConnectionOpen() throws Exception {
         Listener socket = open(ANY_PORT + " level admin", 10_000);
         try (Wire wire = ScriptedClient.connect(socket.localAddress())) {
             wire.send("prompt\n").expect("\n> ");
@@ -118,7 +118,7 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void callers_areSessions_andCanBeEnded() throws Exception {
+    void clients_areListedAsSessions_andCanBeDisconnected() throws Exception {
         Listener socket = open(ANY_PORT + " level admin", 60_000);
         try (Wire watched = ScriptedClient.connect(socket.localAddress());
                 Wire wire = ScriptedClient.connect(socket.localAddress())) {
@@ -140,7 +140,7 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void line_tooLong_endsTheConversation() throws Exception {
+    void line_tooLong_closesTheConnection() throws Exception {
         Listener socket = open(ANY_PORT, 10_000);
         try (Wire wire = ScriptedClient.connect(socket.localAddress())) {
             wire.send("x".repeat(20_000)).expectEnd();
@@ -148,7 +148,7 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void silence_longerThanTheTimeout_endsTheConversation() throws Exception {
+    void idleClient_afterTheTimeout_isDisconnected() throws Exception {
         Listener socket = open(ANY_PORT, 50);
         try (Wire wire = ScriptedClient.connect(socket.localAddress())) {
             wire.expectEnd();
@@ -156,7 +156,7 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void conversations_moreThanAllowed_waitForAPlace() throws Exception {
+    void connections_overTheLimit_waitForASlot() throws Exception {
         Listener socket = open(ANY_PORT, 10_000);
         try (Wire first = ScriptedClient.connect(socket.localAddress());
                 Wire second = ScriptedClient.connect(socket.localAddress())) {
@@ -168,13 +168,13 @@ class RuntimeSocketTest {
                 third.expect("2.6.12\n\n").expectEnd();
             }
         }
-        assertThat(conversations.maximum()).isEqualTo(2);
+        assertThat(connections.maximum()).isEqualTo(2);
     }
 
     private Listener open(String line, long timeoutMs) throws Exception {
         Listener listener = opened(line, timeoutMs);
         listener.publish();
-        listener.begin();
+        listener.startAccepting();
         return listener;
     }
 
@@ -184,7 +184,7 @@ class RuntimeSocketTest {
                         .global()
                         .statsSockets()
                         .getFirst();
-        RuntimeSocket.Limits limits = new RuntimeSocket.Limits(conversations, 2, timeoutMs);
+        RuntimeSocket.Limits limits = new RuntimeSocket.Limits(connections, 2, timeoutMs);
         return loops.listeners()
                 .open(
                         socket.bind(),
@@ -192,7 +192,7 @@ class RuntimeSocketTest {
                         InheritedSockets.none());
     }
 
-    private static String ask(Path path, String line) throws IOException {
+    private static String execute(Path path, String line) throws IOException {
         try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             client.write(bytes(line));
             return readToEnd(client);

@@ -68,7 +68,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void showSess_isALineEach() {
+    void showSess_printsOneLinePerSession() {
         String line =
                 "0x5: proto=tcpv4 src=127.0.0.1:46594 fe=web be=app srv=s1 ts=00 epoch=0 age=1h2m"
                         + " calls=0 rate=0 cpu=0 lat=0 rq[f=000000h,i=0,an=00h,rx=,wx=,ax=]"
@@ -79,7 +79,7 @@ class SessionCommandsTest {
     }
 
     @Test
-    void showSess_ofOne_tellsMore() {
+    void showSess_withId_printsDetails() {
         assertThat(commands.run("show sess 0x5", session))
                 .startsWith("0x5: [")
                 .endsWith(
@@ -110,18 +110,18 @@ class SessionCommandsTest {
     }
 
     @Test
-    void callers_areSessionsToo() {
+    void runtimeClients_areListedAsSessions() {
         List<String> cut = new ArrayList<>();
-        Callers.Caller caller =
-                new Callers.Caller(8, "unix_stream", "unix:1", 3_000, () -> cut.add("cut"));
-        commands.callers().came(caller);
+        RuntimeClients.Caller caller =
+                new RuntimeClients.Caller(8, "unix_stream", "unix:1", 3_000, () -> cut.add("cut"));
+        commands.clients().add(caller);
         assertThat(commands.run("show sess 0x9", session))
                 .startsWith(
                         "0x9: proto=unix_stream src=unix:1 fe=GLOBAL be=<NONE> srv=<none> ts=00")
                 .contains(" age=2s ");
         assertThat(commands.run("shutdown session 0x9", session)).isEqualTo("\n");
         assertThat(cut).hasSize(1);
-        commands.callers().left(caller);
+        commands.clients().remove(caller);
         assertThat(commands.run("shutdown session 0x9", session))
                 .isEqualTo("No such session (use 'show sess').\n\n");
     }

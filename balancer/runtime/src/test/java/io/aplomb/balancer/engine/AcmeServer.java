@@ -1,6 +1,6 @@
 package io.aplomb.balancer.engine;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
@@ -15,14 +15,14 @@ import java.util.Map;
 final class AcmeServer implements AutoCloseable {
 
     private final int port = Ports.free();
-    private final Process names;
+    private final Process dnsServer;
     private final Process authority;
 
-    /** Starts the CA. @param folder the directory for its configuration @param httpPort the port on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN challenges */
-    AcmeServer(Path folder, int httpPort, int tlsPort) throws Exception {
+    /** Starts the CA. @param directory the directory for its configuration @param httpPort the port on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN challenges */
+    AcmeServer(Path directory, int httpPort, int tlsPort) throws Exception {
         int namePort = Ports.free();
         String certificate = ServerUnderTest.certificate("self-pkcs8.pem");
-        Path config = folder.resolve("pebble.json");
+        Path config = directory.resolve("pebble.json");
         Files.writeString(
                 config,
                 """
@@ -30,9 +30,9 @@ final class AcmeServer implements AutoCloseable {
                   "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": %d}}
                 """
                         .formatted(port, certificate, certificate, httpPort, tlsPort));
-        this.names =
+        this.dnsServer =
                 start(
-                        folder,
+                        directory,
                         "pebble-challtestsrv",
                         List.of(
                                 "-defaultIPv6",
@@ -49,18 +49,18 @@ final class AcmeServer implements AutoCloseable {
                                 "127.0.0.1:0"));
         this.authority =
                 start(
-                        folder,
+                        directory,
                         "pebble",
                         List.of(
                                 "-config",
                                 config.toString(),
                                 "-dnsserver",
                                 "127.0.0.1:" + namePort));
-        awaitPort(names, namePort);
+        awaitPort(dnsServer, namePort);
         awaitPort(authority, port);
     }
 
-    private static Process start(Path folder, String program, List<String> arguments)
+    private static Process start(Path directory, String program, List<String> arguments)
             throws IOException {
         ProcessBuilder builder = new ProcessBuilder(RequiredTool.path(program).toString());
         builder.command().addAll(arguments);
@@ -74,16 +74,16 @@ final class AcmeServer implements AutoCloseable {
                                 "PEBBLE_AUTHZREUSE",
                                 "100"));
         return builder.redirectErrorStream(true)
-                .redirectOutput(folder.resolve(program + ".log").toFile())
+                .redirectOutput(directory.resolve(program + ".log").toFile())
                 .start();
     }
 
     private static void awaitPort(Process process, int port) throws Exception {
-        Patience.await(
-                "port " + port, () -> !process.isAlive() || answers(port), process::toString);
+        Polling.await(
+                "port " + port, () -> !process.isAlive() || accepts(port), process::toString);
     }
 
-    private static boolean answers(int port) {
+    private static boolean accepts(int port) {
         try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return true;
         } catch (IOException notYet) {
@@ -103,6 +103,6 @@ final class AcmeServer implements AutoCloseable {
     @Override
     public void close() {
         authority.destroyForcibly();
-        names.destroyForcibly();
+        dnsServer.destroyForcibly();
     }
 }

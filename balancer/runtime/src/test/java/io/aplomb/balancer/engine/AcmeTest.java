@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.upstream.dns.SmallNameServer;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetAddress;
@@ -32,12 +32,12 @@ class AcmeTest {
     private final int tlsPort = Ports.free();
 
     @Test
-    void certificateThatIsNotThere_isAskedFor_kept_andRenewed() throws Exception {
+    void certificate_missing_isOrderedStoredAndRenewed() throws Exception {
         Path file = folder.resolve("site.pem");
         try (AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort);
                 ServerUnderTest running = ServerUnderTest.start(config(authority.directory()))) {
             awaitIssued();
-            X509Certificate first = shown();
+            X509Certificate first = presented();
             assertThat(first.getSubjectAlternativeNames())
                     .extracting(name -> String.valueOf(name.get(1)))
                     .containsExactlyInAnyOrder("www.example.test", "example.test");
@@ -57,7 +57,7 @@ class AcmeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http-01", "tls-alpn-01"})
-    void reload_whileTheAuthorityCalls_letsTheOrderGoOn(String challenge) throws Exception {
+    void reload_duringValidation_letsTheOrderContinue(String challenge) throws Exception {
         boolean byHttp = challenge.equals("http-01");
         int gatePort = Ports.free();
         String holding =
@@ -79,7 +79,7 @@ class AcmeTest {
             try (var running = ServerUnderTest.start(config)) {
                 var callers =
                         gate.server().engine().proxies().backends().iterator().next().sessions();
-                Patience.await(
+                Polling.await(
                         "the authority's call", () -> callers.current() > 0, () -> "none came");
 
                 running.reload(config);
@@ -92,26 +92,26 @@ class AcmeTest {
     }
 
     @Test
-    void renewalThatFails_leavesTheCertificate_andIsTriedAgainLater() throws Exception {
+    void renewal_failing_keepsTheCertificateAndRetriesLater() throws Exception {
         Path file = folder.resolve("site.pem");
         Files.copy(
                 Path.of(ServerUnderTest.certificate("site-pkcs1.pem")),
                 file,
                 StandardCopyOption.REPLACE_EXISTING);
-        String nobody = "https://localhost:" + Ports.free() + "/dir";
+        String unreachableCa = "https://localhost:" + Ports.free() + "/dir";
         try (ServerUnderTest running =
-                ServerUnderTest.start(config(nobody).replace(",example.test", ""))) {
+                ServerUnderTest.start(config(unreachableCa).replace(",example.test", ""))) {
             assertThat(running.server().command("acme status")).contains("Scheduled\t2126-");
             running.server().command("acme renew " + file);
             awaitStatus(running, "\t0d 0h0[45]m");
-            assertThat(shown().getSubjectX500Principal().getName())
+            assertThat(presented().getSubjectX500Principal().getName())
                     .isEqualTo("CN=www.example.test");
 
-            running.reload(config(nobody).replace(",example.test", ""));
+            running.reload(config(unreachableCa).replace(",example.test", ""));
             assertThat(running.server().command("acme status")).containsPattern("\t0d 0h0[1-5]m");
 
             // A name missing from the certificate triggers an immediate order.
-            running.reload(config(nobody));
+            running.reload(config(unreachableCa));
             awaitStatus(running, "\t0d 0h0[45]m");
         }
     }
@@ -139,9 +139,9 @@ class AcmeTest {
     }
 
     private void awaitIssued() throws Exception {
-        Patience.await(
+        Polling.await(
                 "a certificate of the authority",
-                () -> shown().getIssuerX500Principal().getName().contains("Pebble"),
+                () -> presented().getIssuerX500Principal().getName().contains("Pebble"),
                 () -> "the temporary one is still shown");
     }
 
@@ -163,19 +163,19 @@ class AcmeTest {
     }
 
     private static void awaitStatus(ServerUnderTest running, String pattern) throws Exception {
-        Pattern wanted = Pattern.compile(pattern);
+        Pattern expected = Pattern.compile(pattern);
         Supplier<String> status = () -> running.server().command("acme status");
-        Patience.await(pattern, () -> wanted.matcher(status.get()).find(), status);
+        Polling.await(pattern, () -> expected.matcher(status.get()).find(), status);
     }
 
     /** Waits until clients get a CA-issued certificate other than the given one, and returns it. */
     private X509Certificate awaitOther(X509Certificate before) throws Exception {
-        Patience.await("another certificate", () -> !shown().equals(before), before::toString);
+        Polling.await("another certificate", () -> !presented().equals(before), before::toString);
         awaitIssued();
-        return shown();
+        return presented();
     }
 
-    private X509Certificate shown() throws Exception {
+    private X509Certificate presented() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
                 null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), new SecureRandom());

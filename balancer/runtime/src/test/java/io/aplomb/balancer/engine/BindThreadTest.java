@@ -24,7 +24,7 @@ class BindThreadTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "1/2, 1", "even, 1", "3, 0"})
-    void thread_givenByAReload_servesAllConnections(String threads, int loop)
+    void thread_setByAReload_servesAllConnections(String threads, int loop)
             throws ServerStartException {
         try (ServerUnderTest proxy = ServerUnderTest.start(config("all"))) {
             proxy.reload(config(threads));

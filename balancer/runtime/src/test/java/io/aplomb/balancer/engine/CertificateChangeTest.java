@@ -26,18 +26,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class CertificateChangeTest {
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
     private static final long PAUSE_NS = 50_000_000;
     private static final String SITE = "CN=www.example.test";
     private static final String OTHER = "CN=other.example.test";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final int port = Ports.free();
     private Path site = Path.of("");
 
     @BeforeEach
-    void placeCertificate() throws IOException {
-        site = folder.resolve("site.pem");
+    void installCertificate() throws IOException {
+        site = directory.resolve("site.pem");
         Files.writeString(site, pem("site-pkcs1.pem"));
     }
 
@@ -45,23 +45,23 @@ class CertificateChangeTest {
     void commit_leavesConnectionsAlone_andServesNewOnesWithTheNewCertificate() throws Exception {
         try (ServerUnderTest running = ServerUnderTest.start(config());
                 SSLSocket old = connect("www.example.test")) {
-            assertThat(shownOn(old)).isEqualTo(SITE);
+            assertThat(presentedOn(old)).isEqualTo(SITE);
             run(running, "set ssl cert " + site + " <<\n" + pem("other-sec1.pem"));
             assertThat(run(running, "commit ssl cert " + site)).contains("Success!");
 
-            assertThat(shown("www.example.test")).isEqualTo(OTHER);
-            assertThat(ask(old)).startsWith("HTTP/1.1 200");
+            assertThat(presented("www.example.test")).isEqualTo(OTHER);
+            assertThat(request(old)).startsWith("HTTP/1.1 200");
         }
     }
 
     @Test
     void renewedFile_isServedWithoutAReload() throws Exception {
         try (ServerUnderTest _ = ServerUnderTest.start(config())) {
-            assertThat(shown("www.example.test")).isEqualTo(SITE);
-            Path renewed = folder.resolve("renewed");
+            assertThat(presented("www.example.test")).isEqualTo(SITE);
+            Path renewed = directory.resolve("renewed");
             Files.writeString(renewed, pem("other-sec1.pem"));
             Files.move(renewed, site, StandardCopyOption.ATOMIC_MOVE);
-            while (!shown("www.example.test").equals(OTHER)) {
+            while (!presented("www.example.test").equals(OTHER)) {
                 LockSupport.parkNanos(PAUSE_NS);
             }
         }
@@ -84,13 +84,13 @@ class CertificateChangeTest {
         return Files.readString(Path.of(ServerUnderTest.certificate(name)));
     }
 
-    private String shown(String serverName) throws Exception {
+    private String presented(String serverName) throws Exception {
         try (SSLSocket socket = connect(serverName)) {
-            return shownOn(socket);
+            return presentedOn(socket);
         }
     }
 
-    private static String shownOn(SSLSocket socket) throws IOException {
+    private static String presentedOn(SSLSocket socket) throws IOException {
         return socket.getSession().getPeerPrincipal().getName();
     }
 
@@ -102,7 +102,7 @@ class CertificateChangeTest {
                 (SSLSocket)
                         context.getSocketFactory()
                                 .createSocket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(serverName)));
         socket.setSSLParameters(parameters);
@@ -111,14 +111,14 @@ class CertificateChangeTest {
     }
 
     /** Sends a request and returns the status line of the response. */
-    private static String ask(SSLSocket socket) throws IOException {
+    private static String request(SSLSocket socket) throws IOException {
         socket.getOutputStream()
                 .write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         StringBuilder line = new StringBuilder();
-        for (int octet = socket.getInputStream().read();
-                octet >= 0 && octet != '\n';
-                octet = socket.getInputStream().read()) {
-            line.append((char) octet);
+        for (int nextByte = socket.getInputStream().read();
+                nextByte >= 0 && nextByte != '\n';
+                nextByte = socket.getInputStream().read()) {
+            line.append((char) nextByte);
         }
         return line.toString();
     }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.protocol.http2.Frames;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -45,15 +45,15 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void sameTerms_onOtherLines_keepTheConnection() throws Exception {
+    void sameSettings_onOtherLines_keepTheConnection() throws Exception {
         String head = listen("ssl crt-list DIR/list ca-file DIR/ca", RULES);
         try (var proxy = ServerUnderTest.start(head + ANSWER + "old\n");
-                var client = new KeptClient(port, false, true)) {
-            assertThat(client.ask()).endsWith("old");
+                var client = new KeepAliveClient(port, false, true)) {
+            assertThat(client.request()).endsWith("old");
 
             proxy.reload("backend first\n" + head + ANSWER + "new\n");
 
-            assertThat(client.ask()).endsWith("new").doesNotContain("close");
+            assertThat(client.request()).endsWith("new").doesNotContain("close");
         }
     }
 
@@ -71,7 +71,7 @@ class ChangedAdmissionTest {
         "name n, ssl crt PKI/a.pem",
         "mode http, mode tcp"
     })
-    void changedLine_endsIt(String pattern, String replacement) throws Exception {
+    void changedLine_endsTheConnection(String pattern, String replacement) throws Exception {
         String head = listen("name n", RULES);
         assertEnds(head, false, _ -> head.replaceAll(pattern, paths(replacement)));
     }
@@ -84,14 +84,14 @@ class ChangedAdmissionTest {
                 "ssl-min-ver TLSv1.3",
                 "strict-sni"
             })
-    void changedHandshake_endsIt(String option) throws Exception {
+    void changedHandshake_endsTheConnection(String option) throws Exception {
         String bind = "ssl crt PKI/a.pem ca-file DIR/ca verify optional ";
         assertEnds(listen(bind, ""), true, _ -> listen(bind + option, ""));
     }
 
     @ParameterizedTest
     @CsvSource({"acl, 192.0.2.2, 127.0.0.1", "map, admin, guest", "list, b.test, c.test"})
-    void changedFile_endsIt(String file, String from, String to) throws Exception {
+    void changedFile_endsTheConnection(String file, String from, String to) throws Exception {
         String head = listen("ssl crt-list DIR/list ca-file DIR/ca", RULES);
         assertEnds(
                 head,
@@ -103,7 +103,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void changedAuthority_endsIt() throws Exception {
+    void changedCa_endsTheConnection() throws Exception {
         String head = listen("ssl crt PKI/a.pem ca-file DIR/ca verify required", "");
         assertEnds(
                 head,
@@ -115,7 +115,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void siteDeletedByCommandAndFromTheFile_endsIt() throws Exception {
+    void siteDeletedByCommandAndFromTheFile_endsTheConnection() throws Exception {
         String head = listen("ssl crt-list DIR/list ca-file DIR/ca", "");
         assertEnds(
                 head,
@@ -129,7 +129,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void patternAddedByCommandAndToTheFile_endsIt() throws Exception {
+    void patternAddedByCommandAndToTheFile_endsTheConnection() throws Exception {
         String head = listen("", RULES);
         assertEnds(
                 head,
@@ -142,7 +142,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void http2_neverIdle_isWarned_servedWhatWasOnItsWay_andThenToldItsLastStream()
+    void http2_neverIdle_getsGracefulThenFinalGoAway()
             throws Exception {
         String global =
                 ServerUnderTest.global(
@@ -168,44 +168,44 @@ class ChangedAdmissionTest {
 
     @Test
     void lastRequest_doesNotReachANewServer() throws Exception {
-        try (var open = SteeredServer.origin("open");
-                var secret = SteeredServer.origin("secret");
+        try (var open = ControlledServer.origin("open");
+                var secret = ControlledServer.origin("secret");
                 var proxy =
                         ServerUnderTest.start(
-                                listen("", "server s " + SteeredServer.address(open) + "\n"));
-                var client = new KeptClient(port, false, false)) {
-            assertThat(client.ask()).endsWith("open");
+                                listen("", "server s " + ControlledServer.address(open) + "\n"));
+                var client = new KeepAliveClient(port, false, false)) {
+            assertThat(client.request()).endsWith("open");
 
             proxy.reload(
                     listen(
                             "",
                             "tcp-request connection reject\nserver s "
-                                    + SteeredServer.address(secret)
+                                    + ControlledServer.address(secret)
                                     + "\n"));
 
-            assertThat(client.ask()).endsWith("open").contains("connection: close");
+            assertThat(client.request()).endsWith("open").contains("connection: close");
         }
     }
 
     @Test
-    void hardStopAfter_cutsATunnel_andSparesAConnectionThatMayMove() throws Exception {
+    void hardStopAfter_expired_abortsATunnelButNotAMigratableConnection() throws Exception {
         int tunnelPort = Ports.free();
         try (var origin = ScriptedServer.listening()) {
             String config =
                     ServerUnderTest.global("hard-stop-after 10ms")
                             + listen("", ANSWER + "kept\n")
                             + "listen t\nmode tcp\ntimeout tunnel 1h\nbind 127.0.0.1:%d\nserver s %s\n"
-                                    .formatted(tunnelPort, SteeredServer.address(origin));
+                                    .formatted(tunnelPort, ControlledServer.address(origin));
             try (var proxy = ServerUnderTest.onOneLoop(config);
-                    var client = new KeptClient(port, false, false);
+                    var client = new KeepAliveClient(port, false, false);
                     Wire tunnel = ScriptedClient.connect(tunnelPort).send("x")) {
                 origin.accept().expect("x");
-                assertThat(client.ask()).endsWith("kept");
+                assertThat(client.request()).endsWith("kept");
 
                 proxy.reload(config);
 
                 tunnel.expectEnd();
-                assertThat(client.ask()).endsWith("kept");
+                assertThat(client.request()).endsWith("kept");
             }
         }
     }
@@ -226,7 +226,7 @@ class ChangedAdmissionTest {
         try (var proxy = ServerUnderTest.start(own);
                 var _ = ServerUnderTest.start(other)) {
             Supplier<String> info = () -> proxy.server().command("show info");
-            Patience.await("a peer", () -> info.get().contains("ConnectedPeers: 1"), info);
+            Polling.await("a peer", () -> info.get().contains("ConnectedPeers: 1"), info);
 
             trust("self.pem");
             proxy.reload(own);
@@ -236,7 +236,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void peerThatWeCalled_isDisconnected_whenItsAuthorityIsNoLongerTrusted() throws Exception {
+    void outgoingPeer_whoseCaIsNoLongerTrusted_isDisconnected() throws Exception {
         String own =
                 paths(
                         "peers mesh\nbind 127.0.0.1:%d\nserver test\ntable t type ip size 9\n"
@@ -251,7 +251,7 @@ class ChangedAdmissionTest {
         try (var _ = ServerUnderTest.start(other);
                 var proxy = ServerUnderTest.start(own)) {
             Supplier<String> info = () -> proxy.server().command("show info");
-            Patience.await("a peer", () -> info.get().contains("ConnectedPeers: 1"), info);
+            Polling.await("a peer", () -> info.get().contains("ConnectedPeers: 1"), info);
 
             trust("self.pem");
             proxy.reload(own);
@@ -266,21 +266,21 @@ class ChangedAdmissionTest {
             String lines =
                     ANSWER
                             + "here if { path /here }\ntimeout queue 1h\nhttp-reuse never\n"
-                            + "server s %s maxconn 1\n".formatted(SteeredServer.address(origin));
+                            + "server s %s maxconn 1\n".formatted(ControlledServer.address(origin));
             try (var proxy = ServerUnderTest.start(listen("", lines));
-                    var first = new KeptClient(port, false, false);
-                    var last = new KeptClient(port, false, false)) {
+                    var first = new KeepAliveClient(port, false, false);
+                    var last = new KeepAliveClient(port, false, false)) {
                 assertThat(last.wire().send("GET /here HTTP/1.1\r\n\r\n").readMessage())
                         .endsWith("here");
                 first.send();
                 Wire busy = origin.accept();
                 busy.readHead();
-                var former = proxy.server().engine().proxies().backends().iterator().next();
+                var previous = proxy.server().engine().proxies().backends().iterator().next();
 
                 proxy.reload(listen("", RULES + lines + "server new 127.0.0.1:1\n"));
                 last.send();
-                Patience.await("a queue", () -> former.totalQueued() == 1, () -> "the queue is empty");
-                busy.send(SteeredServer.response("first"));
+                Polling.await("a queue", () -> previous.totalQueued() == 1, () -> "the queue is empty");
+                busy.send(ControlledServer.response("first"));
 
                 origin.accept().expect("GET ");
             }
@@ -288,26 +288,26 @@ class ChangedAdmissionTest {
     }
 
     @Test
-    void idleConnections_areClosed_butForOneThatMayMove() throws Exception {
+    void idleConnections_afterReload_areClosedUnlessMigratable() throws Exception {
         int otherPort = Ports.free();
         String config =
                 "listen stays\nbind 127.0.0.1:%d\n%skept\n".formatted(otherPort, ANSWER)
                         + "listen f\ntimeout client 1h\nbind 127.0.0.1:%d\n%sold\n"
                                 .formatted(port, ANSWER);
         try (var proxy = ServerUnderTest.onOneLoop(config);
-                var http1 = new KeptClient(port, false, false);
-                var http2 = new KeptClient(port, true, false);
-                var moving = new KeptClient(otherPort, false, false)) {
-            assertThat(http1.ask()).endsWith("old");
-            assertThat(http2.ask()).endsWith("old");
-            assertThat(moving.ask()).endsWith("kept");
+                var http1 = new KeepAliveClient(port, false, false);
+                var http2 = new KeepAliveClient(port, true, false);
+                var moving = new KeepAliveClient(otherPort, false, false)) {
+            assertThat(http1.request()).endsWith("old");
+            assertThat(http2.request()).endsWith("old");
+            assertThat(moving.request()).endsWith("kept");
 
             proxy.reload(config + "tcp-request connection reject\n");
 
             http1.wire().expectEnd();
             assertThat(Frames.await(http2.wire(), Frames.GOAWAY)).endsWith(Frames.number(0));
             http2.wire().readToEnd();
-            assertThat(moving.ask()).endsWith("kept");
+            assertThat(moving.request()).endsWith("kept");
         }
     }
 
@@ -318,14 +318,14 @@ class ChangedAdmissionTest {
 
     private void assertEnds(String head, boolean tls, Change change) throws Exception {
         try (var proxy = ServerUnderTest.start(head + ANSWER + "old\n");
-                var client = new KeptClient(port, false, tls)) {
-            assertThat(client.ask()).endsWith("old").doesNotContain("close");
+                var client = new KeepAliveClient(port, false, tls)) {
+            assertThat(client.request()).endsWith("old").doesNotContain("close");
 
             String next = change.make(proxy.server()) + ANSWER + "new\n";
             proxy.reload(next);
             proxy.reload(next);
 
-            assertThat(client.ask()).endsWith("old").contains("connection: close");
+            assertThat(client.request()).endsWith("old").contains("connection: close");
             client.wire().expectEnd();
         }
     }
@@ -337,12 +337,12 @@ class ChangedAdmissionTest {
     }
 
     private String paths(String text) {
-        return text.replace("DIR", directory.toString()).replace("PKI", KeptClient.PKI);
+        return text.replace("DIR", directory.toString()).replace("PKI", KeepAliveClient.PKI);
     }
 
     private void trust(String authority) throws IOException {
         Files.write(
-                directory.resolve("ca"), Files.readAllBytes(Path.of(KeptClient.PKI, authority)));
+                directory.resolve("ca"), Files.readAllBytes(Path.of(KeepAliveClient.PKI, authority)));
     }
 
     private void write(String file, String text) throws IOException {

@@ -23,7 +23,7 @@ class ChosenProtocolTest {
 
     @ParameterizedTest
     @CsvSource({"'h2,http/1.1', HTTP_2, 2.0 h2", "http/1.1, HTTP_1_1, 1.1 http/1.1"})
-    void client_thatSpeaksBoth_getsWhatTheBindOffers(
+    void client_supportingBoth_getsWhatTheBindOffers(
             String offered, HttpClient.Version version, String seen) throws Exception {
         int port = Ports.free();
         String config =

@@ -19,7 +19,7 @@ class ClientInteropTest {
     private final EchoOrigin origin = new EchoOrigin();
     private final int port = Ports.free();
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @AfterEach
     void closeOrigin() {
@@ -31,7 +31,7 @@ class ClientInteropTest {
         List<String> command = new ArrayList<>(List.of(RequiredTool.path(program).toString()));
         command.addAll(List.of(options.split("(?<!:) ")));
         command.add(scheme + "://127.0.0.1:" + port + "/");
-        Files.writeString(folder.resolve("page"), EchoOrigin.PAGE);
+        Files.writeString(directory.resolve("page"), EchoOrigin.PAGE);
         String tls =
                 scheme.equals("https")
                         ? "ssl alpn h2,http/1.1 crt "
@@ -48,7 +48,7 @@ class ClientInteropTest {
         try (var _ = ServerUnderTest.start(config)) {
             Process process =
                     new ProcessBuilder(command)
-                            .directory(folder.toFile())
+                            .directory(directory.toFile())
                             .redirectErrorStream(true)
                             .start();
             String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
@@ -75,7 +75,7 @@ class ClientInteropTest {
                                         + options,
                                 scheme))
                 .isEqualTo("200/" + version);
-        assertThat(folder.resolve("got")).hasSameBinaryContentAs(folder.resolve("page"));
+        assertThat(directory.resolve("got")).hasSameBinaryContentAs(directory.resolve("page"));
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.upstream.dns.SmallNameServer;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -189,9 +189,9 @@ class DiagnosisCommandsTest {
         return awaitEvent(proxy, "the mark").lines().filter(line -> line.contains("|")).toList();
     }
 
-    private static String awaitEvent(ServerUnderTest proxy, String wanted) throws Exception {
+    private static String awaitEvent(ServerUnderTest proxy, String expected) throws Exception {
         Supplier<String> ring = () -> proxy.server().command("show events buf0");
-        Patience.await(wanted, () -> ring.get().contains(wanted), ring);
+        Polling.await(expected, () -> ring.get().contains(expected), ring);
         return ring.get();
     }
 }

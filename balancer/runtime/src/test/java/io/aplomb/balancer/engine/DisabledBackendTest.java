@@ -13,7 +13,7 @@ class DisabledBackendTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dispatch 127.0.0.1:%2$d", "force-persist if TRUE", "option persist"})
-    void request_byAWayAroundBalancing_gets503(String way) throws Exception {
+    void request_bypassingLoadBalancing_gets503(String way) throws Exception {
         int port = Ports.free();
         String config =
                 """

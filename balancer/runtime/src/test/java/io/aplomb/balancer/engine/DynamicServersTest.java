@@ -1,12 +1,12 @@
 package io.aplomb.balancer.engine;
 
-import static io.aplomb.balancer.engine.SteeredServer.address;
-import static io.aplomb.balancer.engine.SteeredServer.origin;
+import static io.aplomb.balancer.engine.ControlledServer.address;
+import static io.aplomb.balancer.engine.ControlledServer.origin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.model.RuntimeParser;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding and removing servers and backends by command and by file. */
 class DynamicServersTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void addServer_withCheckOrTrack_followsHealthOnceEnabled() throws Exception {
-        try (var proxy = new SteeredServer("server leader 127.0.0.1:1 check inter 20ms")) {
+        try (var proxy = new ControlledServer("server leader 127.0.0.1:1 check inter 20ms")) {
             proxy.command("add server be/a 127.0.0.1:1 check inter 20ms; enable server be/a");
             assertThat(proxy.stat("a", "status")).isEqualTo("no check");
             proxy.command("enable health be/a; add server be/b 127.0.0.1:1 track leader enabled");
@@ -38,7 +38,7 @@ class DynamicServersTest {
     @Test
     void addServer_withAgent_takesItsWeight() throws Exception {
         try (var agent = ScriptedServer.running(wire -> wire.send("50%\n").readToEnd());
-                var proxy = new SteeredServer("")) {
+                var proxy = new ControlledServer("")) {
             proxy.command(
                     "add server be/a 127.0.0.1:1 weight 8 agent-check agent-inter 200ms agent-port "
                             + agent.port());
@@ -49,7 +49,7 @@ class DynamicServersTest {
 
     @Test
     void addServer_wrongLine_isRefusedAndAddsNothing() throws Exception {
-        try (var proxy = new SteeredServer("")) {
+        try (var proxy = new ControlledServer("")) {
             assertThat(proxy.command("add server be/a 127.0.0.1:1 wieght 2"))
                     .contains("did you mean 'weight'");
             assertThat(proxy.command("add server be/a 127.0.0.1:1 ssl")).contains("ca-file");
@@ -62,13 +62,13 @@ class DynamicServersTest {
     @Test
     void delServer_whileItServes_isRefused() throws Exception {
         try (var origin = ScriptedServer.listening();
-                var proxy = new SteeredServer("server a " + address(origin));
+                var proxy = new ControlledServer("server a " + address(origin));
                 Wire client = proxy.send("/");
                 Wire served = origin.accept()) {
             assertThat(proxy.command("disable server be/a; del server be/a"))
                     .contains("still has connections");
             served.readHead();
-            served.send(SteeredServer.response("late"));
+            served.send(ControlledServer.response("late"));
             assertThat(client.readMessage()).endsWith("late");
             proxy.awaitStat("a", "scur", "0");
             assertThat(proxy.command("del server be/a")).isEqualTo("Server deleted.");
@@ -79,7 +79,7 @@ class DynamicServersTest {
     void addBackend_servesWithItsDefaults_onlyWhilePublished() throws Exception {
         try (var origin = origin("shop");
                 var proxy =
-                        new SteeredServer(
+                        new ControlledServer(
                                 "defaults web\n mode http\n http-response set-header via web")) {
             assertThat(proxy.command("add backend shop from nothing")).contains("Cannot find");
             assertThat(proxy.command("add backend be from web")).contains("already used");
@@ -93,7 +93,7 @@ class DynamicServersTest {
             assertThat(proxy.command("unpublish backend shop; del backend shop"))
                     .contains("without server");
             assertThat(proxy.get("/shop")).startsWith("HTTP/1.1 503");
-            Patience.await(
+            Polling.await(
                     "the backend is deleted",
                     () ->
                             proxy.command(
@@ -110,7 +110,7 @@ class DynamicServersTest {
         Path file = write("");
         try (var origin = origin("one");
                 var proxy =
-                        new SteeredServer(
+                        new ControlledServer(
                                 "option hold 2m\n default-server maxconn 7\n servers-file "
                                         + file);
                 Wire held = proxy.send("/")) {
@@ -126,8 +126,8 @@ class DynamicServersTest {
     }
 
     @Test
-    void serversFile_wrongText_isRefusedWithItsPlace() throws Exception {
-        try (var proxy = new SteeredServer("servers-file " + write("server a 127.0.0.1:1\n"))) {
+    void serversFile_invalid_isRefusedWithItsPosition() throws Exception {
+        try (var proxy = new ControlledServer("servers-file " + write("server a 127.0.0.1:1\n"))) {
             RuntimeParser parser = proxy.server().engine().proxies().config().parser();
             assertThat(proxy.stat("a", "status")).isEqualTo("no check");
             assertThatThrownBy(
@@ -139,7 +139,7 @@ class DynamicServersTest {
     }
 
     @Test
-    void textsBeyondAscii_areEncodedOnce() throws Exception {
+    void nonAsciiText_isEncodedOnce() throws Exception {
         String config =
                 ServerUnderTest.global("description \\xc3\\xa9t\\xc3\\xa9")
                         + """
@@ -160,8 +160,8 @@ class DynamicServersTest {
 
     private Path write(String text) throws IOException {
         return Files.move(
-                Files.writeString(folder.resolve("new"), text),
-                folder.resolve("servers"),
+                Files.writeString(directory.resolve("new"), text),
+                directory.resolve("servers"),
                 StandardCopyOption.ATOMIC_MOVE);
     }
 }

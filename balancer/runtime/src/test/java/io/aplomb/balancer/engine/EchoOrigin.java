@@ -14,16 +14,16 @@ final class EchoOrigin implements AutoCloseable {
             IntStream.range(0, 16_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
 
     private final ScriptedServer server = ScriptedServer.running(this::serve);
-    private final AtomicInteger deaths = new AtomicInteger();
-    private volatile boolean dying;
+    private final AtomicInteger crashes = new AtomicInteger();
+    private volatile boolean crashing;
 
     int port() {
         return server.port();
     }
 
     /** Enables crash simulation, which resets connections alternately before and in the middle of a response. */
-    void dying(boolean now) {
-        dying = now;
+    void crashing(boolean now) {
+        crashing = now;
     }
 
     private void serve(Wire wire) {
@@ -34,16 +34,16 @@ final class EchoOrigin implements AutoCloseable {
                     request[0].toLowerCase(Locale.ROOT).contains("chunked")
                             ? "transfer-encoding: chunked"
                             : "content-length: " + body.length();
-            String answer =
+            String response =
                     "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\ncache-control: max-age=60\r\n"
                             + framing
                             + "\r\n\r\n"
                             + body;
-            if (dying) {
-                wire.send(answer.substring(0, deaths.incrementAndGet() % 2 * answer.length() / 2))
+            if (crashing) {
+                wire.send(response.substring(0, crashes.incrementAndGet() % 2 * response.length() / 2))
                         .reset();
             }
-            wire.send(answer);
+            wire.send(response);
         }
     }
 

@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 final class EchoServers implements AutoCloseable {
 
     private static final List<String> NAMES = List.of("ONE", "TWO", "THREE", "FOUR");
-    private static final int MANY = 100;
-    private static final int PATIENCE_MS = 20_000;
+    private static final int MAX_BACKLOG_ATTEMPTS = 100;
+    private static final int TIMEOUT_MS = 20_000;
 
     /** Response fields in which the two programs may differ, and hop-by-hop fields. */
-    private static final List<String> PASSED_OVER =
+    private static final List<String> IGNORED_FIELDS =
             List.of(
                     "date",
                     "server",
@@ -59,7 +59,7 @@ final class EchoServers implements AutoCloseable {
             HttpServer server =
                     HttpServer.create(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/", exchange -> all.answer(name, exchange));
+            server.createContext("/", exchange -> all.respond(name, exchange));
             server.setExecutor(all.threads);
             server.start();
             all.servers.add(server);
@@ -74,7 +74,7 @@ final class EchoServers implements AutoCloseable {
     private String full() throws IOException {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         unanswered.add(server);
-        for (int i = 0; i < MANY; i++) {
+        for (int i = 0; i < MAX_BACKLOG_ATTEMPTS; i++) {
             Socket client = new Socket();
             unanswered.add(client);
             try {
@@ -87,7 +87,7 @@ final class EchoServers implements AutoCloseable {
     }
 
     /** Replaces the server names in a configuration with addresses. */
-    String named(String configuration) {
+    String withAddresses(String configuration) {
         String text = configuration;
         for (Map.Entry<String, String> each : addresses.entrySet()) {
             text = text.replace(each.getKey(), each.getValue());
@@ -96,20 +96,20 @@ final class EchoServers implements AutoCloseable {
     }
 
     /** Waits for the end of the test. */
-    private boolean isOver() {
+    private boolean awaitEndOfTest() {
         try {
-            return closing.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return closing.await(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return true;
         }
     }
 
-    private void answer(String name, HttpExchange exchange) throws IOException {
+    private void respond(String name, HttpExchange exchange) throws IOException {
         try (exchange) {
             String uri = exchange.getRequestURI().toString();
             var _ = exchange.getRequestBody().readAllBytes();
-            if (uri.contains("die") || (uri.contains("slow") && isOver())) {
+            if (uri.contains("die") || (uri.contains("slow") && awaitEndOfTest())) {
                 return;
             }
             StringBuilder seen = new StringBuilder();
@@ -140,7 +140,7 @@ final class EchoServers implements AutoCloseable {
     }
 
     /** Sends a request written in a configuration's notation, and returns a summary of the response. */
-    String ask(int port, String request) throws IOException {
+    String send(int port, String request) throws IOException {
         List<String> parts = List.of(request.split(" \\| "));
         StringBuilder head = new StringBuilder(parts.getFirst()).append(" HTTP/1.1\r\n");
         List<String> fields = parts.subList(1, parts.size());
@@ -157,35 +157,35 @@ final class EchoServers implements AutoCloseable {
         head.append("Connection: close").append(upgrades ? ", upgrade" : "").append("\r\n\r\n");
         head.append("x".repeat(length));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             socket.getOutputStream().write(head.toString().getBytes(StandardCharsets.ISO_8859_1));
-            String answer =
+            String response =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            return nameless(summary(answer), port);
+            return withNames(summary(response), port);
         }
     }
 
-    private static String summary(String answer) {
-        if (answer.isEmpty()) {
+    private static String summary(String response) {
+        if (response.isEmpty()) {
             return "closed\n";
         }
-        int end = answer.indexOf("\r\n\r\n");
-        List<String> lines = answer.substring(0, end).lines().toList();
+        int end = response.indexOf("\r\n\r\n");
+        List<String> lines = response.substring(0, end).lines().toList();
         String status = lines.getFirst().split(" ")[1];
         TreeSet<String> fields = new TreeSet<>();
         for (String line : lines.subList(1, lines.size())) {
             String name = line.substring(0, line.indexOf(':')).toLowerCase(Locale.ROOT);
-            if (!PASSED_OVER.contains(name)) {
+            if (!IGNORED_FIELDS.contains(name)) {
                 fields.add(name + line.substring(name.length()));
             }
         }
         // The two programs word their built-in pages differently.
-        String body = answer.substring(end + 4);
+        String body = response.substring(end + 4);
         boolean own = body.startsWith("<html>") || body.isEmpty();
         return status + "\n" + String.join("\n", fields) + "\n" + (own ? "" : body);
     }
 
-    private String nameless(String text, int port) {
+    private String withNames(String text, int port) {
         String result = text.replace("127.0.0.1:" + port, "HERE").replace(":" + port, ":HERE");
         for (Map.Entry<String, String> each : addresses.entrySet()) {
             result = result.replace(each.getValue(), each.getKey());
@@ -195,7 +195,7 @@ final class EchoServers implements AutoCloseable {
 
     static void awaitPort(int port, Process process, Path log)
             throws IOException, InterruptedException {
-        for (int tries = 0; tries < PATIENCE_MS / 20; tries++) {
+        for (int tries = 0; tries < TIMEOUT_MS / 20; tries++) {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 return;
             } catch (IOException _) {

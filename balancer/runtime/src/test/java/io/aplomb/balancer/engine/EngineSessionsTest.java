@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EngineSessionsTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
-    private static final long PATIENCE_NS = 30_000_000_000L;
+    private static final long TIMEOUT_NS = 30_000_000_000L;
 
     private static RunningProxy proxy(int port, String mode) {
         return RunningProxy.start(config(port, mode));
@@ -40,7 +40,7 @@ class EngineSessionsTest {
     }
 
     @Test
-    void sessions_ofHttp_areRequestsUnderWay() {
+    void sessions_ofHttp_areTheActiveRequests() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "http");
                 Wire idle = proxy.connect("f");
@@ -71,7 +71,7 @@ class EngineSessionsTest {
     }
 
     @Test
-    void shutDown_waitingForTheServer_isTold() {
+    void shutDown_waitingForTheServer_sendsAnError() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "http");
                 Wire client = proxy.connect("f")) {
@@ -89,7 +89,7 @@ class EngineSessionsTest {
     }
 
     @Test
-    void shutDown_inTheMiddleOfAResponse_cutsIt() {
+    void shutDown_inTheMiddleOfAResponse_truncatesIt() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "http");
                 Wire client = proxy.connect("f")) {
@@ -122,8 +122,8 @@ class EngineSessionsTest {
     }
 
     private static SessionView awaitQueued(RunningProxy proxy) {
-        long giveUpNs = System.nanoTime() + PATIENCE_NS;
-        while (System.nanoTime() < giveUpNs) {
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        while (System.nanoTime() < deadlineNs) {
             for (SessionView session : sessions(proxy)) {
                 if (session.dispatch() == Dispatch.State.QUEUED) {
                     return session;

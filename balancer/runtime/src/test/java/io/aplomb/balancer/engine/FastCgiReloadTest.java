@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
@@ -35,9 +35,9 @@ class FastCgiReloadTest {
                         option keep-conn
                         %s
                     """
-                            .formatted(port, SteeredServer.address(application), options);
+                            .formatted(port, ControlledServer.address(application), options);
             try (var proxy = ServerUnderTest.onOneLoop(config);
-                    var client = new KeptClient(port, false, false)) {
+                    var client = new KeepAliveClient(port, false, false)) {
                 client.send();
                 Wire busy = application.accept();
                 assertThat(busy.readUntil(END_OF_STDIN)).contains("DOCUMENT_ROOT/old");
@@ -61,7 +61,7 @@ class FastCgiReloadTest {
                                 .next()
                                 .servers()
                                 .getFirst();
-                Patience.await(
+                Polling.await(
                         "an idle connection",
                         () -> server.pools().idle().sum() == 1,
                         () -> "none is kept");

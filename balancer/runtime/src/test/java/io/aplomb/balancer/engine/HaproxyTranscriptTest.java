@@ -28,7 +28,7 @@ final class HaproxyTranscriptTest {
                 log-format "%ST %ts %b/%s"
             """;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @TestFactory
     Stream<DynamicTest> tls_handshakesFetchesAndCommands_areHaproxys() throws IOException {
@@ -51,7 +51,7 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> oddHeads_whatIsPassedOn_isHaproxys() throws IOException {
+    Stream<DynamicTest> irregularHeads_forwardedForm_isHaproxys() throws IOException {
         return tests("heads.txt");
     }
 
@@ -71,7 +71,7 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> rules_cookiesTablesAndOwnAnswers_areHaproxys() throws IOException {
+    Stream<DynamicTest> rules_cookiesTablesAndLocalResponses_areHaproxys() throws IOException {
         return tests("rules.txt");
     }
 
@@ -89,12 +89,12 @@ final class HaproxyTranscriptTest {
     }
 
     private void play(List<String> lines) throws Exception {
-        try (TranscriptPlayer player = new TranscriptPlayer(lines.getFirst(), folder)) {
+        try (TranscriptPlayer player = new TranscriptPlayer(lines.getFirst(), directory)) {
             String config =
                     lines.stream()
                             .filter(line -> line.startsWith(" "))
                             .collect(Collectors.joining("\n", HEAD, "\n"));
-            try (var _ = ServerUnderTest.onOneLoop(player.filled(config))) {
+            try (var _ = ServerUnderTest.onOneLoop(player.expand(config))) {
                 player.play(lines.stream().skip(1).filter(line -> !line.startsWith(" ")).toList());
             }
         }

@@ -15,7 +15,7 @@ import io.aplomb.balancer.upstream.health.ServerState;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.linux.AbstractSockets;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class HealthChecksTest {
 
     /** Reached only on failure. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Clock CLOCK =
             new Clock() {
@@ -75,14 +75,14 @@ class HealthChecksTest {
                                     .formatted(checked.port()));
             ServerRuntime leader = server(proxies, "a/lead");
             ServerRuntime follower = server(proxies, "b/follow");
-            CountDownLatch told = new CountDownLatch(1);
+            CountDownLatch notified = new CountDownLatch(1);
             CountDownLatch held = new CountDownLatch(1);
             AtomicBoolean going = new AtomicBoolean();
             HealthEvents events =
-                    new Told(
+                    new LogCollector(
                             line -> {
                                 if (line.startsWith("Server first/follow is going DOWN")) {
-                                    told.countDown();
+                                    notified.countDown();
                                     await(held);
                                     going.set(true);
                                 }
@@ -90,13 +90,13 @@ class HealthChecksTest {
             try (HealthChecks checks = start(proxies, events)) {
                 Thread changing =
                         Thread.ofPlatform().daemon().start(() -> enterMaintenance(checks, leader));
-                await(told);
+                await(notified);
                 Thread holding =
                         Thread.ofPlatform()
                                 .daemon()
                                 .start(() -> holdBoth(leader, follower, held, changing, going));
-                assertThat(holding.join(PATIENCE)).as("has had both locks").isTrue();
-                assertThat(changing.join(PATIENCE)).as("has notified the follower").isTrue();
+                assertThat(holding.join(TIMEOUT)).as("has had both locks").isTrue();
+                assertThat(changing.join(TIMEOUT)).as("has notified the follower").isTrue();
                 assertThat(follower.inMaintenance()).isTrue();
             }
         }
@@ -130,7 +130,7 @@ class HealthChecksTest {
 
     private static void await(CountDownLatch latch) {
         try {
-            assertThat(latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException interrupted) {
             throw new AssertionError(interrupted);
         }
@@ -174,7 +174,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void server_atAnAbstractUnixAddressNobodyListensOn_isRefused() throws Exception {
+    void server_atAnUnboundAbstractUnixAddress_isRefused() throws Exception {
         RunningProxies proxies =
                 running(
                         """
@@ -194,12 +194,12 @@ class HealthChecksTest {
     }
 
     @Test
-    void agent_isToldWhatAgentSendSaysAndObeyed() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void agent_withAgentSend_receivesItAndIsObeyed() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         try (ScriptedServer agent =
                 ScriptedServer.running(
                         wire -> {
-                            heard.add(wire.readUntil("\n"));
+                            received.add(wire.readUntil("\n"));
                             wire.send("down 50% maxconn:7 # for a test\r\nnever read\n");
                         })) {
             RunningProxies proxies =
@@ -215,7 +215,7 @@ class HealthChecksTest {
                         .startsWith(
                                 "Server app/s is DOWN, reason: Layer7 wrong status, code: 0, info:"
                                         + " \"via agent : down (for a test)\",");
-                assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("app/s\n");
+                assertThat(received.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("app/s\n");
                 ServerRuntime server = server(proxies, "app/s");
                 assertThat(server.isUp()).isFalse();
                 assertThat(server.userWeight()).isEqualTo(50);
@@ -225,7 +225,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void agent_thatSaysNothing_isNoReasonToGoDown() throws Exception {
+    void agent_silent_doesNotMarkTheServerDown() throws Exception {
         try (ScriptedServer agent = ScriptedServer.running(_ -> {})) {
             RunningProxies proxies =
                     running(
@@ -248,7 +248,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void agent_thatIsNotThere_isNoReasonToGoDown() throws Exception {
+    void agent_unreachable_doesNotMarkTheServerDown() throws Exception {
         int port;
         try (ScriptedServer gone = ScriptedServer.listening()) {
             port = gone.port();
@@ -270,12 +270,12 @@ class HealthChecksTest {
     }
 
     @Test
-    void answer404_withDisableOn404_takesNewClientsAway() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void response404_withDisableOn404_drainsTheServer() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         try (ScriptedServer checked =
                 ScriptedServer.running(
                         wire -> {
-                            heard.add(wire.readMessage());
+                            received.add(wire.readMessage());
                             wire.send("HTTP/1.0 404 Not Here\r\n\r\n");
                         })) {
             RunningProxies proxies =
@@ -297,7 +297,7 @@ class HealthChecksTest {
                         .startsWith(
                                 "Server app/s is stopping, reason: Layer7 check conditionally"
                                         + " passed, code: 404,");
-                assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                assertThat(received.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                         .contains(
                                 "x-haproxy-server-state: UP 1/3; address=127.0.0.1; port=%d;"
                                                 .formatted(checked.port())
@@ -320,7 +320,7 @@ class HealthChecksTest {
         try (HealthChecks checks =
                 start(
                         proxies,
-                        new Told(
+                        new LogCollector(
                                 line ->
                                         order.append(
                                                 line.replaceFirst(
@@ -335,14 +335,14 @@ class HealthChecksTest {
                     };
             Thread other = Thread.ofPlatform().start(flap);
             flap.run();
-            Patience.join(other);
+            Polling.join(other);
         }
         assertThat(order).isNotEmpty();
         assertThat(order.toString().replace("sut", "")).isEmpty();
     }
 
     @Test
-    void answer404_ofAServerThatIsDown_isNoPass() throws Exception {
+    void response404_ofAServerThatIsDown_doesNotPass() throws Exception {
         try (ScriptedServer checked =
                 ScriptedServer.answering("HTTP/1.0 404 Not Here\r\nContent-Length: 0\r\n\r\n")) {
             RunningProxies proxies =
@@ -372,7 +372,7 @@ class HealthChecksTest {
 
     private String nextLine() throws InterruptedException {
         return Check.present(
-                lines.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "line of the log in time");
+                lines.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "line of the log in time");
     }
 
     private static ServerRuntime server(RunningProxies proxies, String name) {
@@ -386,7 +386,7 @@ class HealthChecksTest {
     }
 
     private HealthChecks start(RunningProxies proxies) {
-        return start(proxies, new Told(lines::add));
+        return start(proxies, new LogCollector(lines::add));
     }
 
     private static HealthChecks start(RunningProxies proxies, HealthEvents events) {
@@ -403,9 +403,9 @@ class HealthChecksTest {
     }
 
     /** Forwards the log lines to the test. */
-    private record Told(Consumer<String> lines) implements HealthEvents {
+    private record LogCollector(Consumer<String> lines) implements HealthEvents {
         @Override
-        public void look(ServerRuntime server) {}
+        public void serverUpdated(ServerRuntime server) {}
 
         @Override
         public void log(ServerRuntime server, HealthOutcome.Line line) {

@@ -47,11 +47,11 @@ class IdleTakeoverTest {
 
     private String post(int loop, String path) {
         try (Wire client = ScriptedClient.connect(ports[loop])) {
-            String answer =
+            String response =
                     client.send("POST " + path + " HTTP/1.1\r\nContent-Length: 1\r\n\r\nx")
                             .readMessage();
-            assertThat(answer).contains("x-path: " + path + "\r\n");
-            return answer;
+            assertThat(response).contains("x-path: " + path + "\r\n");
+            return response;
         }
     }
 
@@ -66,24 +66,24 @@ class IdleTakeoverTest {
     void clientsOfBothLoops_inTurn_shareConnections(String shared, String server, int connections)
             throws Exception {
         try (var _ = start(shared, server)) {
-            Set<String> answers = new HashSet<>();
+            Set<String> responses = new HashSet<>();
             for (int i = 0; i < 6; i++) {
-                answers.add(post(i % 2, "/"));
+                responses.add(post(i % 2, "/"));
             }
-            assertThat(answers).hasSize(connections);
+            assertThat(responses).hasSize(connections);
         }
     }
 
     @Test
-    void clientsOfBothLoops_atOnce_getTheirOwnAnswers() throws Exception {
+    void clientsOfBothLoops_concurrently_getTheirOwnResponses() throws Exception {
         try (var _ = start("on", "pool-max-conn 2 max-reuse 5");
                 var threads = Executors.newFixedThreadPool(4)) {
             var requests =
                     IntStream.range(0, 100)
                             .<Callable<String>>mapToObj(i -> () -> post(i / 3 % 2, "/" + i))
                             .toList();
-            for (var answer : threads.invokeAll(requests)) {
-                assertThat(answer.get()).startsWith("HTTP/1.1 200");
+            for (var response : threads.invokeAll(requests)) {
+                assertThat(response.get()).startsWith("HTTP/1.1 200");
             }
         }
     }

@@ -10,7 +10,7 @@ class InspectionCommandsTest {
     @Test
     void showErrors_junkResponse_isKeptOverAReload() throws Exception {
         try (var origin = ScriptedServer.answering("junk\1\r\n\r\n");
-                var proxy = new SteeredServer("server a " + SteeredServer.address(origin))) {
+                var proxy = new ControlledServer("server a " + ControlledServer.address(origin))) {
             assertThat(proxy.get("/")).startsWith("HTTP/1.1 502");
             proxy.reload("");
             assertThat(proxy.command("show errors be"))
@@ -24,8 +24,8 @@ class InspectionCommandsTest {
     }
 
     @Test
-    void insides_areThoseOfThisProcess_orAdvice() throws Exception {
-        try (var proxy = new SteeredServer("")) {
+    void internalsCommands_describeThisProcessOrGiveAdvice() throws Exception {
+        try (var proxy = new ControlledServer("")) {
             assertThat(proxy.command("show fd")).contains("socket:[");
             assertThat(proxy.command("show libs")).contains("libjvm");
             assertThat(proxy.command("show threads")).contains("housekeeping");

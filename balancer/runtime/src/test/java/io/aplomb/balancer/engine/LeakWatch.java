@@ -1,6 +1,6 @@
 package io.aplomb.balancer.engine;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.ResourceLeakDetector;
@@ -18,10 +18,10 @@ import java.util.logging.Logger;
 final class LeakWatch implements AutoCloseable {
     private static final String MARKER = "marker of the leak watch";
 
-    private final ResourceLeakDetector.Level formerLevel = ResourceLeakDetector.getLevel();
+    private final ResourceLeakDetector.Level previousLevel = ResourceLeakDetector.getLevel();
     private final Logger log = Logger.getLogger(ResourceLeakDetector.class.getName());
     private final List<String> reports = new CopyOnWriteArrayList<>();
-    private final Set<String> formerDescriptors;
+    private final Set<String> initialDescriptors;
 
     LeakWatch() throws Exception {
         // Otherwise the markers would be printed as leaks.
@@ -31,7 +31,7 @@ final class LeakWatch implements AutoCloseable {
         // Discard the leaks of earlier tests.
         leakedBuffers();
         reports.clear();
-        formerDescriptors = descriptors();
+        initialDescriptors = descriptors();
     }
 
     /** Returns the last access of each leaked buffer. Netty reports leaks on an allocation after a garbage collection. One deliberately leaked buffer shows that reporting has started, and a second that it has finished. */
@@ -39,7 +39,7 @@ final class LeakWatch implements AutoCloseable {
         for (int round = 0; round < 2; round++) {
             String marker = MARKER + System.nanoTime();
             ByteBufAllocator.DEFAULT.directBuffer(1).touch(marker);
-            Patience.await(
+            Polling.await(
                     "a lost buffer is reported",
                     () -> {
                         System.gc();
@@ -54,7 +54,7 @@ final class LeakWatch implements AutoCloseable {
     /** Returns the sockets that are open now but were not at the start. */
     Set<String> newSockets() throws IOException {
         Set<String> open = descriptors();
-        open.removeAll(formerDescriptors);
+        open.removeAll(initialDescriptors);
         open.removeIf(target -> !target.startsWith("socket:"));
         return open;
     }
@@ -77,6 +77,6 @@ final class LeakWatch implements AutoCloseable {
     public void close() {
         log.setUseParentHandlers(true);
         ByteBufUtil.setLeakListener(null);
-        ResourceLeakDetector.setLevel(formerLevel);
+        ResourceLeakDetector.setLevel(previousLevel);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests long-lived sessions, in TCP mode and in HTTP tunnels. */
 final class LongSessionsTest {
     /** Reached only on failure. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final int port = Ports.free();
 
@@ -71,7 +71,7 @@ final class LongSessionsTest {
     }
 
     private static boolean endsWhileFlowing(Wire from, Wire to) {
-        long endNs = System.nanoTime() + PATIENCE.toNanos();
+        long endNs = System.nanoTime() + TIMEOUT.toNanos();
         try {
             while (System.nanoTime() < endNs) {
                 from.send("x");

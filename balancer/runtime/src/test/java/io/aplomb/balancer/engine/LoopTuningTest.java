@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.transport.Loop;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -44,7 +44,7 @@ class LoopTuningTest {
         return client.readMessage().replaceFirst("(?s).*\r\n\r\n", "");
     }
 
-    private String ask() {
+    private String request() {
         try (Wire client = ScriptedClient.connect(port)) {
             return body(client.send(GET));
         }
@@ -94,27 +94,27 @@ class LoopTuningTest {
                         config(global, bind, returning("%[thread]"))
                                 .replace(';', '\n')
                                 .replace("PORT", "" + port))) {
-            assertThat(ask() + ask() + ask() + ask()).isEqualTo(loops);
+            assertThat(request() + request() + request() + request()).isEqualTo(loops);
         }
     }
 
     @Test
-    void multiQueue_on_keepsTheLoopsLevel() throws Exception {
+    void multiQueue_on_balancesTheLoops() throws Exception {
         try (var _ =
                 ServerUnderTest.start(
                         config("tune.listener.multi-queue on", "", returning("%[thread]")))) {
             int lead = 0;
             for (int i = 0; i < 40; i++) {
-                lead += ask().equals("0") ? 1 : -1;
+                lead += request().equals("0") ? 1 : -1;
                 assertThat(lead).isBetween(0, 2);
             }
         }
     }
 
     @Test
-    void busyPolling_withoutTraffic_keepsTheProcessor() throws Exception {
+    void busyPolling_withoutTraffic_keepsTheProcessorBusy() throws Exception {
         try (var proxy = ServerUnderTest.onOneLoop(config("busy-polling", "", returning("ok")))) {
-            assertThat(ask()).isEqualTo("ok");
+            assertThat(request()).isEqualTo("ok");
             long thread =
                     proxy.server()
                             .engine()
@@ -126,7 +126,7 @@ class LoopTuningTest {
                             .get();
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();
             long untilNs = threads.getThreadCpuTime(thread) + 100_000_000;
-            Patience.await(
+            Polling.await(
                     "the loop spins",
                     () -> threads.getThreadCpuTime(thread) > untilNs,
                     () -> "it sleeps");
@@ -145,10 +145,10 @@ class LoopTuningTest {
                                                         .replace("request", "response")
                                                 + "\n server s 127.0.0.1:"
                                                 + origin.port()))) {
-            assertThat(ask()).isEqualTo("0,0,0");
+            assertThat(request()).isEqualTo("0,0,0");
             assertThat(proxy.server().command("set profiling tasks on; show profiling status"))
                     .startsWith("Per-task CPU profiling              : on            # set");
-            assertThat(ask()).matches("[1-9]\\d*,[1-9]\\d*,\\d+");
+            assertThat(request()).matches("[1-9]\\d*,[1-9]\\d*,\\d+");
             assertThat(proxy.server().command("show profiling"))
                     .contains(
                             "  function                      calls   cpu_tot   cpu_avg   lat_tot   lat_avg\n",
@@ -180,14 +180,14 @@ class LoopTuningTest {
     }
 
     @Test
-    void fdHardLimit_withoutMaxconn_decidesIt() throws Exception {
+    void fdHardLimit_withoutMaxconn_determinesMaxconn() throws Exception {
         try (var proxy = ServerUnderTest.start(config("fd-hard-limit 1000", "", ""))) {
             assertThat(proxy.server().engine().maxConn()).isEqualTo(400);
         }
     }
 
     @Test
-    void maxReloads_exceeded_cutsTheSession() throws Exception {
+    void maxReloads_exceeded_abortsTheSession() throws Exception {
         try (var origin = ScriptedServer.listening()) {
             String config =
                     config(
@@ -210,11 +210,11 @@ class LoopTuningTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void externalCheck_unlessSetuidIsWanted_gainsNoPrivileges(boolean wanted, @TempDir Path folder)
+    void externalCheck_unlessSetuidIsWanted_gainsNoPrivileges(boolean wanted, @TempDir Path directory)
             throws Exception {
         Path script =
                 Files.writeString(
-                        folder.resolve("check"),
+                        directory.resolve("check"),
                         "#!/bin/sh\ngrep -q 'NoNewPrivs:.1' /proc/self/status && exit 71\nexit 70\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
         boolean inherited =
@@ -229,13 +229,13 @@ class LoopTuningTest {
                                 "option external-check\n external-check path /usr/bin:/bin\n external-check command "
                                         + script
                                         + "\n server s 127.0.0.1:1 check"))) {
-            Supplier<String> figures = () -> proxy.server().command("show stat");
-            Patience.await(
+            Supplier<String> statistics = () -> proxy.server().command("show stat");
+            Polling.await(
                     "the check reports",
                     () ->
-                            figures.get()
+                            statistics.get()
                                     .contains(wanted && !inherited ? "PROCERR,70" : "PROCERR,71"),
-                    figures);
+                    statistics);
         }
     }
 }

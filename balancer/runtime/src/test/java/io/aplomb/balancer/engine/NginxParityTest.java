@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class NginxParityTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @TestFactory
-    Stream<DynamicTest> configuration_servedByBoth_doesTheSame() throws Exception {
+    Stream<DynamicTest> configuration_servedByBoth_behavesTheSame() throws Exception {
         Path nginx = RequiredTool.path("nginx");
         Path configurations =
                 Path.of(Objects.requireNonNull(getClass().getResource("/nginx")).toURI());
@@ -49,14 +49,14 @@ class NginxParityTest {
                         .map(it -> it.substring(3))
                         .toList();
         assertThat(requests).isNotEmpty();
-        var _ = Files.writeString(folder.resolve("sorry.txt"), "Sorry.\n");
+        var _ = Files.writeString(directory.resolve("sorry.txt"), "Sorry.\n");
         var _ =
                 Files.writeString(
-                        folder.resolve("users"),
+                        directory.resolve("users"),
                         "ann:$apr1$dZfsUx88$1MBkGdvlLHc.GO3.9yAeJ1\nbob:{PLAIN}pw\n");
         SoftAssertions all = new SoftAssertions();
         try (EchoServers servers = EchoServers.start()) {
-            String configuration = servers.named(text.replace("PAGES", folder.toString()));
+            String configuration = servers.withAddresses(text.replace("PAGES", directory.toString()));
             List<String> expected = servedByNginx(nginx, configuration, requests, servers);
 
             List<String> actual = servedByAplomb(configuration, requests, servers);
@@ -72,13 +72,13 @@ class NginxParityTest {
             String configuration, List<String> requests, EchoServers servers) throws Exception {
         int port = Ports.free();
         // Decode as the program does when it reads files.
-        String octets =
+        String bytes =
                 new String(
                         configuration.getBytes(StandardCharsets.UTF_8),
                         StandardCharsets.ISO_8859_1);
         try (ServerUnderTest _ =
-                ServerUnderTest.ofNginx(octets.replace("HERE", "127.0.0.1:" + port))) {
-            return answers(port, requests, servers);
+                ServerUnderTest.ofNginx(bytes.replace("HERE", "127.0.0.1:" + port))) {
+            return responses(port, requests, servers);
         }
     }
 
@@ -86,7 +86,7 @@ class NginxParityTest {
             Path program, String configuration, List<String> requests, EchoServers servers)
             throws Exception {
         int port = Ports.free();
-        Path home = Files.createTempDirectory(folder, "nginx");
+        Path home = Files.createTempDirectory(directory, "nginx");
         Path site = home.resolve("site.conf");
         Files.writeString(site, configuration.replace("HERE", "127.0.0.1:" + port));
         Path main = home.resolve("main.conf");
@@ -124,18 +124,18 @@ class NginxParityTest {
                         .start();
         try {
             EchoServers.awaitPort(port, process, log);
-            return answers(port, requests, servers);
+            return responses(port, requests, servers);
         } finally {
             process.destroyForcibly().waitFor();
         }
     }
 
-    private static List<String> answers(int port, List<String> requests, EchoServers servers)
+    private static List<String> responses(int port, List<String> requests, EchoServers servers)
             throws IOException {
-        List<String> answers = new ArrayList<>();
+        List<String> responses = new ArrayList<>();
         for (String request : requests) {
-            answers.add(request + "\n" + servers.ask(port, request));
+            responses.add(request + "\n" + servers.send(port, request));
         }
-        return answers;
+        return responses;
     }
 }

@@ -32,7 +32,7 @@ class NginxServicesTest {
 
     @ParameterizedTest
     @CsvSource({"$request_uri, /shop/a?b", "'', /copy?b", "/other, /other?b"})
-    void mirror_getsTheRequestAsItsOwnLocationSays(String path, String target) throws Exception {
+    void mirror_getsTheRequestAsItsLocationRewritesIt(String path, String target) throws Exception {
         try (ScriptedServer real = ScriptedServer.answering(OK);
                 ScriptedServer shadow = ScriptedServer.listening();
                 ServerUnderTest _ =
@@ -123,7 +123,7 @@ class NginxServicesTest {
         "proxy, https, a.test, HTTP/1.1 a.test"
     })
     void sslName_isSentAndVerified_alsoInsideOfAnIf(
-            String kind, String scheme, String name, String answer) throws Exception {
+            String kind, String scheme, String name, String response) throws Exception {
         try (var _ =
                 ServerUnderTest.ofNginx(
                         """
@@ -143,13 +143,13 @@ class NginxServicesTest {
                         }
                         """
                                 .formatted(port, PKI, kind, scheme, name))) {
-            assertThat(curl()).contains(answer);
+            assertThat(curl()).contains(response);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, 10.0.0.1", "192.0.2.1, 127.0.0.1"})
-    void proxyHeader_isBelievedOfTrustedNeighboursOnly(String trusted, String client)
+    void proxyHeader_isAcceptedFromTrustedPeersOnly(String trusted, String client)
             throws Exception {
         try (var _ =
                         ServerUnderTest.ofNginx(
@@ -171,7 +171,7 @@ class NginxServicesTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1, true", "192.0.2.1, false", "::/0, false"})
-    void proxyHeaderInAStream_isPassedOnOfTrustedNeighboursOnly(String trusted, boolean believed)
+    void proxyHeaderInAStream_isForwardedFromTrustedPeersOnly(String trusted, boolean accepted)
             throws Exception {
         try (ScriptedServer real = ScriptedServer.listening();
                 var _ =
@@ -195,12 +195,12 @@ class NginxServicesTest {
             assertThat(real.accept().readUntil("hello"))
                     .isEqualTo(
                             "PROXY TCP4 %s 127.0.0.1 %d %d\r\nhello",
-                            believed ? "10.0.0.1" : "127.0.0.1",
-                            believed ? 1 : client.socket().getLocalPort(),
+                            accepted ? "10.0.0.1" : "127.0.0.1",
+                            accepted ? 1 : client.socket().getLocalPort(),
                             port);
 
             denied.send("PROXY TCP4 10.0.0.9 10.0.0.2 1 2\r\n");
-            if (believed) {
+            if (accepted) {
                 assertThat(denied.readToEnd()).isEmpty();
             } else {
                 real.accept().expect("PROXY TCP4 127.0.0.1 ");
@@ -276,7 +276,7 @@ class NginxServicesTest {
 
     @ParameterizedTest
     @CsvSource({"on, body", "off, ''"})
-    void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String wanted, String body) throws Exception {
+    void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String expected, String body) throws Exception {
         try (ScriptedServer real = ScriptedServer.answering(OK);
                 ScriptedServer shadow = ScriptedServer.listening();
                 ServerUnderTest _ =
@@ -290,7 +290,7 @@ class NginxServicesTest {
                                     location = /b { proxy_pass http://127.0.0.1:%4$d; }
                                 }
                                 """
-                                        .formatted(port, wanted, real.port(), shadow.port()));
+                                        .formatted(port, expected, real.port(), shadow.port()));
                 Wire client = ScriptedClient.connect(port)) {
             client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 4\r\n\r\nbody")
                     .readMessage();
@@ -303,7 +303,7 @@ class NginxServicesTest {
     }
 
     @Test
-    void revocationList_keepsItsClientsOut() throws Exception {
+    void revocationList_rejectsRevokedClients() throws Exception {
         try (var _ =
                 tlsServer(
                         "ssl_verify_client on; ssl_client_certificate @ca.crt; ssl_crl @full.crl; return 200 in;")) {
@@ -313,7 +313,7 @@ class NginxServicesTest {
     }
 
     @Test
-    void optionalNoCa_letsStrangersIn_andTellsWhoTheyAre() throws Exception {
+    void optionalNoCa_unknownClient_isAdmittedAndIdentified() throws Exception {
         String pem = Files.readString(Path.of(PKI, "self.pem")).split("-----BEGIN PRIVATE", 2)[0];
         try (var _ =
                 tlsServer(
@@ -336,7 +336,7 @@ class NginxServicesTest {
         "a.test, 1, on, reached",
         "other.test, 1, on, 502"
     })
-    void proxySslVerify_checksNameAndDepth(String name, int depth, String sni, String answer)
+    void proxySslVerify_checksNameAndDepth(String name, int depth, String sni, String response)
             throws Exception {
         try (var _ =
                 ServerUnderTest.ofNginx(
@@ -355,7 +355,7 @@ class NginxServicesTest {
                         }
                         """
                                 .formatted(name, port, PKI, depth, sni))) {
-            assertThat(curl()).contains(answer);
+            assertThat(curl()).contains(response);
         }
     }
 

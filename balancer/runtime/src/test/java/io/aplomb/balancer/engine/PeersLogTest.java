@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -26,9 +26,9 @@ class PeersLogTest {
     """
                                 .formatted(port, Ports.free()))) {
             try (Wire known = ScriptedClient.connect(port);
-                    Wire stranger = ScriptedClient.connect(port)) {
+                    Wire unknownPeer = ScriptedClient.connect(port)) {
                 known.send("HAProxyS 2.1\ntest\nother 1 0\n").expect("200\n");
-                stranger.send("HAProxyS 2.1\ntest\nstranger 1 0\n").expect("504\n");
+                unknownPeer.send("HAProxyS 2.1\ntest\nstranger 1 0\n").expect("504\n");
             }
             Supplier<String> events = () -> running.server().command("show events events");
             for (String line :
@@ -36,13 +36,13 @@ class PeersLogTest {
                             "other is connected",
                             "'stranger' is no peer",
                             "other is disconnected")) {
-                Patience.await(line, () -> events.get().contains("Peers p: " + line), events::get);
+                Polling.await(line, () -> events.get().contains("Peers p: " + line), events::get);
             }
         }
     }
 
     @Test
-    void showPeers_afterALesson_hasHaproxysLayout() throws Exception {
+    void showPeers_afterAFullResync_hasHaproxysLayout() throws Exception {
         int port = Ports.free();
         String section =
                 """
@@ -57,7 +57,7 @@ class PeersLogTest {
             other.send("HAProxyS 2.1\ntest\nother 1 0\n").expect("200\n");
             other.send("\0\1");
             Supplier<String> shown = () -> running.server().command("show peers - p");
-            Patience.await(
+            Polling.await(
                     "the change is pushed",
                     () -> shown.get().contains("last_pushed=1"),
                     shown::get);

@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProcessLimitsTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final int port = Ports.free();
 
@@ -55,7 +55,7 @@ class ProcessLimitsTest {
             long startNs = System.nanoTime();
             for (int i = 0; i < 9; i++) {
                 try (SSLSocket client = connect()) {
-                    assertThat(ask(client)).startsWith("HTTP/1.1 200 ");
+                    assertThat(request(client)).startsWith("HTTP/1.1 200 ");
                 }
             }
             assertThat(System.nanoTime() - startNs).isGreaterThan(900_000_000L);
@@ -66,20 +66,20 @@ class ProcessLimitsTest {
     }
 
     @Test
-    void tlsConnections_moreThanAllowed_waitForAPlace() throws Exception {
+    void tlsConnections_moreThanAllowed_waitForASlot() throws Exception {
         try (ServerUnderTest server = start(ServerUnderTest.global("maxsslconn 1"), tls(), "")) {
             SSLSocket first = connect();
             first.startHandshake();
             try (SSLSocket second = connect()) {
                 first.close();
-                assertThat(ask(second)).startsWith("HTTP/1.1 200 ");
+                assertThat(request(second)).startsWith("HTTP/1.1 200 ");
             }
             assertThat(server.server().engine().load().tlsConnections().maximum()).isEqualTo(1);
         }
     }
 
     @Test
-    void limits_changedByAReload_holdAtOnce() throws Exception {
+    void limits_changedByAReload_applyImmediately() throws Exception {
         try (ServerUnderTest server = start(ServerUnderTest.global("maxconnrate 1"), "", "")) {
             server.reload(ServerUnderTest.global("maxconnrate 500") + frontend("", ""));
             assertThat(server.server().engine().load().connectionRate().limit()).isEqualTo(500);
@@ -88,8 +88,8 @@ class ProcessLimitsTest {
     }
 
     @Test
-    void showInfo_tellsLimitsAndFigures() throws Exception {
-        Path socket = folder.resolve("admin.sock");
+    void showInfo_reportsLimitsAndCounters() throws Exception {
+        Path socket = directory.resolve("admin.sock");
         String global =
                 ServerUnderTest.global(
                         "stats socket "
@@ -98,16 +98,16 @@ class ProcessLimitsTest {
         try (ServerUnderTest _ = start(global, tls(), "")) {
             try (SSLSocket client = connect()) {
                 client.startHandshake();
-                assertThat(RuntimeClient.ask(socket, "show info"))
+                assertThat(RuntimeClient.send(socket, "show info"))
                         .contains(
                                 "\nConnRateLimit: 50\n",
                                 "\nSessRateLimit: 60\n",
                                 "\nMaxSslConns: 70\nCurrSslConns: 1\nCumSslConns: 1\n",
                                 "\nSslRateLimit: 80\nMaxSslRate: 1\n");
             }
-            assertThat(RuntimeClient.ask(socket, "set rate-limit ssl-sessions global 90"))
+            assertThat(RuntimeClient.send(socket, "set rate-limit ssl-sessions global 90"))
                     .isEqualTo("\n");
-            assertThat(RuntimeClient.ask(socket, "show info")).contains("\nSslRateLimit: 90\n");
+            assertThat(RuntimeClient.send(socket, "show info")).contains("\nSslRateLimit: 90\n");
         }
     }
 
@@ -154,11 +154,11 @@ class ProcessLimitsTest {
                 (SSLSocket)
                         context.getSocketFactory()
                                 .createSocket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         return socket;
     }
 
-    private static String ask(SSLSocket client) throws IOException {
+    private static String request(SSLSocket client) throws IOException {
         client.getOutputStream().write(GET.getBytes(StandardCharsets.US_ASCII));
         return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.protocol.http2.Frames;
 import io.aplomb.balancer.protocol.http2.Http2Client;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -41,7 +41,7 @@ class ProtectionTest {
     private final CountDownLatch over = new CountDownLatch(1);
     private final List<Wire> opened = new CopyOnWriteArrayList<>();
     private final ServerUnderTest proxy;
-    private final Future<?> honest;
+    private final Future<?> legitimate;
 
     ProtectionTest() throws Exception {
         proxy =
@@ -56,8 +56,8 @@ class ProtectionTest {
                                         "127.0.0.1:" + origin.port(),
                                         "set-min-rate 2k",
                                         "set-min-rate 256k")));
-        honest =
-                begin(
+        legitimate =
+                start(
                         () -> {
                             Wire client = from(1);
                             do {
@@ -68,11 +68,11 @@ class ProtectionTest {
     }
 
     @AfterEach
-    void honestClientWasServedThroughout() throws Exception {
+    void legitimateClientWasServedThroughout() throws Exception {
         try (origin;
                 proxy) {
             over.countDown();
-            honest.get();
+            legitimate.get();
         } finally {
             opened.forEach(Wire::close);
             threads.close();
@@ -94,7 +94,7 @@ class ProtectionTest {
         void run() throws Exception;
     }
 
-    private Future<?> begin(Script script) {
+    private Future<?> start(Script script) {
         return threads.submit(
                 () -> {
                     script.run();
@@ -229,18 +229,18 @@ class ProtectionTest {
                         this::slowRead,
                         this::slowReadInHttp2,
                         this::scanner,
-                        this::honestDownload);
-        for (Future<?> each : scripts.stream().map(this::begin).toList()) {
+                        this::legitimateDownload);
+        for (Future<?> each : scripts.stream().map(this::start).toList()) {
             each.get();
         }
     }
 
     private Wire trickle(Wire attacker, String piece) {
         var _ =
-                begin(
+                start(
                         () -> {
                             for (int i = 0; i < MAX_STEPS; i++) {
-                                Patience.pause(STEP_MS);
+                                Polling.pause(STEP_MS);
                                 attacker.send(piece);
                             }
                             attacker.close();
@@ -264,7 +264,7 @@ class ProtectionTest {
         assertThatThrownBy(
                         () -> {
                             for (int i = 0; i < MAX_STEPS; i++) {
-                                Patience.pause(STEP_MS);
+                                Polling.pause(STEP_MS);
                                 attacker.read(4_096);
                             }
                         })
@@ -282,9 +282,9 @@ class ProtectionTest {
     }
 
     private void scanner() {
-        long begunNs = System.nanoTime();
+        long startNs = System.nanoTime();
         from(7).send(GET.replace("GET /", "GET /.env") + "\r\n").expect("HTTP/1.1 403");
-        assertThat(Duration.ofNanos(System.nanoTime() - begunNs))
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs))
                 .isGreaterThan(Duration.ofSeconds(4));
         // After a silent drop, only sending more data makes the kernel report that the peer is
         // gone.
@@ -292,10 +292,10 @@ class ProtectionTest {
     }
 
     /** Reads slower than the server for longer than the grace period, but above the minimum rate. */
-    private void honestDownload() throws InterruptedException {
+    private void legitimateDownload() throws InterruptedException {
         Wire client = from(8).send(GET.replace("GET /", "GET /endless") + "\r\n");
         for (int i = 0; i < 30; i++) {
-            Patience.pause(STEP_MS);
+            Polling.pause(STEP_MS);
             assertThat(client.readBytes(MIB)).hasSize(MIB);
         }
     }

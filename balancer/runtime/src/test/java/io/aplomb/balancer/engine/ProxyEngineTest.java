@@ -42,7 +42,7 @@ class ProxyEngineTest {
     }
 
     @Test
-    void reload_keptConnection_isServedByTheNewConfiguration() throws BindFailure {
+    void reload_keepAliveConnection_isServedByTheNewConfiguration() throws BindFailure {
         try (ScriptedServer before = origin("1");
                 ScriptedServer after = origin("2");
                 RunningProxy proxy = RunningProxy.start(config("", before.port()));
@@ -94,7 +94,7 @@ class ProxyEngineTest {
     }
 
     @Test
-    void reload_removedAddress_closesAfterItsPresentRequest() throws BindFailure {
+    void reload_removedAddress_closesAfterItsCurrentRequest() throws BindFailure {
         try (ScriptedServer origin = origin("1");
                 RunningProxy proxy = RunningProxy.start(config("bind 127.0.0.2:1", origin.port()));
                 Wire client = ScriptedClient.connect(proxy.engine().addresses("f").getLast())) {
@@ -129,7 +129,7 @@ class ProxyEngineTest {
     }
 
     @Test
-    void drain_neverEnding_isCutByTheHardStop() throws InterruptedException {
+    void drain_neverEnding_isAbortedByTheHardStop() throws InterruptedException {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config("", origin.port()));
                 Wire client = proxy.connect("f")) {
@@ -159,7 +159,7 @@ class ProxyEngineTest {
     }
 
     @Test
-    void start_addressInUse_saysWhere() {
+    void start_addressInUse_reportsThePosition() {
         try (ScriptedServer occupied = ScriptedServer.listening()) {
             assertThatThrownBy(
                             () ->
@@ -210,7 +210,7 @@ class ProxyEngineTest {
     }
 
     @Test
-    void bind_unixAndAbstractSockets_areServersToo(@TempDir Path folder) {
+    void bind_unixAndAbstractSockets_areServersToo(@TempDir Path directory) {
         try (ScriptedServer origin = origin("1");
                 RunningProxy proxy =
                         RunningProxy.start(
@@ -232,7 +232,7 @@ class ProxyEngineTest {
                                     server s 127.0.0.1:%2$d
                                 """
                                         .formatted(
-                                                folder,
+                                                directory,
                                                 origin.port(),
                                                 ProcessHandle.current().pid()));
                 Wire client = proxy.connect("f")) {

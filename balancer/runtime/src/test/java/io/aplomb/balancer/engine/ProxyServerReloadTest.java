@@ -43,7 +43,7 @@ class ProxyServerReloadTest {
     private static final int CLIENTS = 3;
     private static final int RELOADS = 10;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final int port = Ports.free();
     private @Nullable ServerUnderTest server;
@@ -62,7 +62,7 @@ class ProxyServerReloadTest {
     }
 
     @Test
-    void refused_withTheOldCertificatesDeleted_goesOnWithThem() throws Exception {
+    void refused_withTheOldCertificatesDeleted_keepsUsingThem() throws Exception {
         try (ScriptedServer occupied = ScriptedServer.listening()) {
             ServerUnderTest running = start(tls(certificate, ""));
             assertThat(subject()).contains("CN=www.example.test");
@@ -81,7 +81,7 @@ class ProxyServerReloadTest {
     @Test
     void refused_forAMissingCertificate_namesItsLineAndChangesNothing() throws Exception {
         ServerUnderTest running = start(tls(certificate, ""));
-        Path missing = folder.resolve("missing.pem");
+        Path missing = directory.resolve("missing.pem");
         assertThatThrownBy(() -> running.reload(tls(missing, "")))
                 .isInstanceOfSatisfying(
                         ServerStartException.class,
@@ -95,17 +95,17 @@ class ProxyServerReloadTest {
     @Test
     void refused_forAFileThatIsNoCertificate_changesNothing() throws Exception {
         ServerUnderTest running = start(tls(certificate, ""));
-        Path nonsense = Files.writeString(folder.resolve("nonsense.pem"), "nonsense");
-        assertThatThrownBy(() -> running.reload(tls(nonsense, "")))
-                .hasMessage(nonsense + ": no certificate in it");
+        Path invalid = Files.writeString(directory.resolve("nonsense.pem"), "nonsense");
+        assertThatThrownBy(() -> running.reload(tls(invalid, "")))
+                .hasMessage(invalid + ": no certificate in it");
         assertThat(subject()).contains("CN=www.example.test");
     }
 
     @Test
     void refused_afterOtherAddressesWereBound_listensOnNoneOfThem() throws Exception {
         int fresh = Ports.free();
-        Path socket = folder.resolve("admin.sock");
-        Path another = folder.resolve("another.sock");
+        Path socket = directory.resolve("admin.sock");
+        Path another = directory.resolve("another.sock");
         try (ScriptedServer occupied = ScriptedServer.listening()) {
             ServerUnderTest running = start(admin(socket + " level admin", "1", ""));
             String broken =
@@ -120,35 +120,35 @@ class ProxyServerReloadTest {
                     .hasMessageContaining("refused");
             assertThat(answer()).endsWith("1");
             // The original line still applies: the operator level and below may not set a maximum.
-            assertThat(RuntimeClient.ask(socket, "set maxconn global 100")).isEqualTo("\n");
+            assertThat(RuntimeClient.send(socket, "set maxconn global 100")).isEqualTo("\n");
             assertThat(names()).containsExactlyInAnyOrder("admin.sock", "site-pkcs1.pem");
         }
     }
 
     @Test
     void statsSockets_newChangedAndRemoved_followTheConfiguration() throws Exception {
-        Path socket = folder.resolve("admin.sock");
-        Path another = folder.resolve("another.sock");
+        Path socket = directory.resolve("admin.sock");
+        Path another = directory.resolve("another.sock");
         ServerUnderTest running = start(admin(socket + " mode 600 level user", "1", ""));
-        assertThat(RuntimeClient.ask(socket, "set maxconn global 100"))
+        assertThat(RuntimeClient.send(socket, "set maxconn global 100"))
                 .startsWith("Permission denied");
 
         running.reload(admin(socket + " mode 600 level admin", "1", ""));
-        assertThat(RuntimeClient.ask(socket, "set maxconn global 100")).isEqualTo("\n");
+        assertThat(RuntimeClient.send(socket, "set maxconn global 100")).isEqualTo("\n");
 
         running.reload(admin(socket + " mode 640 level admin", "1", ""));
         assertThat(Files.getPosixFilePermissions(socket)).hasSize(3);
-        assertThat(RuntimeClient.ask(socket, "set maxconn global 100")).isEqualTo("\n");
+        assertThat(RuntimeClient.send(socket, "set maxconn global 100")).isEqualTo("\n");
 
         running.reload(admin(another.toString(), "1", ""));
-        assertThat(RuntimeClient.ask(another, "show version")).isEqualTo("test\n\n");
+        assertThat(RuntimeClient.send(another, "show version")).isEqualTo("test\n\n");
         assertThat(names()).containsExactlyInAnyOrder("another.sock", "site-pkcs1.pem");
     }
 
     @Test
-    void statsSocket_abstract_isThereForTheProxyItself() throws Exception {
+    void statsSocket_abstract_isReachableByTheProxyItself() throws Exception {
         String name = "aplomb-test-" + ProcessHandle.current().pid() + "-" + port;
-        ServerUnderTest running = start(admin(folder.resolve("admin.sock").toString(), "1", ""));
+        ServerUnderTest running = start(admin(directory.resolve("admin.sock").toString(), "1", ""));
         running.reload(
                 ServerUnderTest.global("stats socket abns@" + name)
                         + """
@@ -164,19 +164,19 @@ class ProxyServerReloadTest {
     }
 
     @Test
-    void statsSocket_inherited_isTakenUpAndGivenUpByReloads() throws Exception {
+    void statsSocket_inherited_isOpenedAndClosedByReloads() throws Exception {
         Socket inherited = Socket.newSocketStream();
         try {
             inherited.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String line = "fd@" + inherited.intValue();
             ServerUnderTest running =
-                    start(admin(folder.resolve("admin.sock").toString(), "1", ""));
+                    start(admin(directory.resolve("admin.sock").toString(), "1", ""));
             for (int round = 0; round < 2; round++) {
                 running.reload(admin(line, "1", ""));
                 try (Wire client = ScriptedClient.connect(inherited.localAddress())) {
                     assertThat(client.send("show version\n").readToEnd()).isEqualTo("test\n\n");
                 }
-                running.reload(admin(folder.resolve("b.sock").toString(), "1", ""));
+                running.reload(admin(directory.resolve("b.sock").toString(), "1", ""));
             }
         } finally {
             inherited.close();
@@ -185,15 +185,15 @@ class ProxyServerReloadTest {
 
     @Test
     void statsSocket_onTheAddressOfAFrontend_isRefused() throws Exception {
-        ServerUnderTest running = start(admin(folder.resolve("admin.sock").toString(), "1", ""));
+        ServerUnderTest running = start(admin(directory.resolve("admin.sock").toString(), "1", ""));
         assertThatThrownBy(() -> running.reload(admin("ipv4@127.0.0.1:" + port, "1", "")))
                 .hasMessageEndingWith("another line of the configuration listens there");
         assertThat(answer()).endsWith("1");
     }
 
     @Test
-    void reload_afterTheDrainBegan_isRefused() throws Exception {
-        Path socket = folder.resolve("admin.sock");
+    void reload_whileDraining_isRefused() throws Exception {
+        Path socket = directory.resolve("admin.sock");
         ServerUnderTest running = start(admin(socket.toString(), "1", ""));
         running.server().drain();
         assertThatThrownBy(() -> running.reload(admin(socket.toString(), "2", "")))
@@ -203,7 +203,7 @@ class ProxyServerReloadTest {
 
     @Test
     void reloads_goodAndBad_costNoRequestUnderLoad() throws Exception {
-        Path socket = folder.resolve("admin.sock");
+        Path socket = directory.resolve("admin.sock");
         AtomicBoolean enough = new AtomicBoolean();
         AtomicInteger answered = new AtomicInteger();
         try (ScriptedServer occupied = ScriptedServer.listening();
@@ -220,7 +220,7 @@ class ProxyServerReloadTest {
                 running.reload(admin(socket + mode, "1", ""));
                 assertThatThrownBy(() -> running.reload(bad))
                         .hasMessageContaining("Address already in use");
-                assertThat(RuntimeClient.ask(socket, "show version")).isEqualTo("test\n\n");
+                assertThat(RuntimeClient.send(socket, "show version")).isEqualTo("test\n\n");
             }
             enough.set(true);
             for (Future<Integer> result : results) {
@@ -281,13 +281,13 @@ class ProxyServerReloadTest {
     }
 
     private List<String> names() throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
+        try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).toList();
         }
     }
 
     private Path copy(String resource) throws IOException {
-        Path target = folder.resolve(resource);
+        Path target = directory.resolve(resource);
         try (InputStream in = ProxyServerReloadTest.class.getResourceAsStream("/tls/" + resource)) {
             assertThat(in).isNotNull();
             Files.copy(in, target);

@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,7 +15,7 @@ final class Recipe {
     /** Returns the text with machine-specific replacements applied. Each replacement must match. */
     static String of(String page, String name, Map<String, String> replacements)
             throws IOException {
-        List<String> lines = Files.readAllLines(ProjectFolder.root().resolve("docs").resolve(page));
+        List<String> lines = Files.readAllLines(ProjectDirectory.root().resolve("docs").resolve(page));
         assertThat(lines).contains("# " + name);
         List<String> after = lines.subList(lines.indexOf("# " + name) + 1, lines.size());
         String text = String.join("\n", after.subList(0, after.indexOf("```"))) + "\n";

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -45,17 +45,17 @@ class RepeatedReloadsTest {
                 """;
 
     @Test
-    void configurationsThatServeNobody_areFreed() throws Exception {
+    void configurations_noLongerInUse_areFreed() throws Exception {
         int web = Ports.free();
         int tcp = Ports.free();
-        try (var origin = SteeredServer.origin("ok")) {
+        try (var origin = ControlledServer.origin("ok")) {
             String config =
                     CONFIG.formatted(
-                            web, tcp, Ports.free(), origin.port(), Ports.free(), KeptClient.PKI);
+                            web, tcp, Ports.free(), origin.port(), Ports.free(), KeepAliveClient.PKI);
             try (var proxy = ServerUnderTest.start(config.replace("ROUND", ""));
-                    var tunnel = new KeptClient(tcp, false, false);
-                    var client = new KeptClient(web, true, true)) {
-                assertThat(tunnel.ask()).endsWith("ok");
+                    var tunnel = new KeepAliveClient(tcp, false, false);
+                    var client = new KeepAliveClient(web, true, true)) {
+                assertThat(tunnel.request()).endsWith("ok");
                 List<WeakReference<Object>> past = new ArrayList<>();
                 for (int round = 0; round < RELOADS; round++) {
                     String next = config.replace("ROUND", Integer.toString(round));
@@ -64,11 +64,11 @@ class RepeatedReloadsTest {
                                             proxy.reload(
                                                     next
                                                             + "bind "
-                                                            + SteeredServer.address(origin)
+                                                            + ControlledServer.address(origin)
                                                             + "\n"))
                             .isInstanceOf(ServerStartException.class);
                     proxy.reload(next);
-                    assertThat(client.ask()).isEqualTo("ok");
+                    assertThat(client.request()).isEqualTo("ok");
                     if (round < RELOADS - 1) {
                         proxy.server()
                                 .engine()
@@ -78,7 +78,7 @@ class RepeatedReloadsTest {
                     }
                 }
 
-                Patience.await(
+                Polling.await(
                         "former configurations are collected",
                         500,
                         () -> {
@@ -86,7 +86,7 @@ class RepeatedReloadsTest {
                             return past.stream().allMatch(each -> each.refersTo(null));
                         },
                         () -> past.stream().map(WeakReference::get).toList().toString());
-                assertThat(tunnel.ask()).endsWith("ok");
+                assertThat(tunnel.request()).endsWith("ok");
             }
         }
     }

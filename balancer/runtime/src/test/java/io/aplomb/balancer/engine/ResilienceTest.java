@@ -3,9 +3,9 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.state.Counter;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
@@ -69,12 +69,12 @@ class ResilienceTest {
         return "listen f\nbind 127.0.0.1:1\n" + String.join("\n", lines) + "\n";
     }
 
-    private static String answers(RunningProxy proxy, int count) {
-        return answers(proxy.port("f"), count);
+    private static String responders(RunningProxy proxy, int count) {
+        return responders(proxy.port("f"), count);
     }
 
     /** Sends requests, each as a different user, and returns which server answered each; '-' means the proxy itself. */
-    private static String answers(int port, int count) {
+    private static String responders(int port, int count) {
         StringBuilder names = new StringBuilder();
         for (int i = 0; i < count; i++) {
             try (Wire client = ScriptedClient.connect(port)) {
@@ -99,16 +99,16 @@ class ResilienceTest {
     void outlier_ejected_staysOutOverAReload_untilNoOtherIsLeft() throws Exception {
         String config = config("option outlier-ejection errors 2 time 1h", good('a'), bad('b'));
         try (RunningProxy proxy = RunningProxy.start(config)) {
-            assertThat(answers(proxy, 8)).isEqualTo("ababaaaa");
+            assertThat(responders(proxy, 8)).isEqualTo("ababaaaa");
             assertThat(log(proxy, 9))
                     .contains("Server f/b is ejected for 3600000ms after 2 consecutive failures.");
             proxy.reload(config);
-            assertThat(answers(proxy, 4)).isEqualTo("aaaa");
+            assertThat(responders(proxy, 4)).isEqualTo("aaaa");
             proxy.reload(
                     config(
                             "option outlier-ejection errors 2 time 1h",
                             config.lines().toList().getLast()));
-            assertThat(answers(proxy, 4)).isEqualTo("bbbb");
+            assertThat(responders(proxy, 4)).isEqualTo("bbbb");
         }
     }
 
@@ -120,14 +120,14 @@ class ResilienceTest {
                                 "option outlier-ejection errors 1 time 50ms",
                                 good('a'),
                                 bad('b')))) {
-            assertThat(answers(proxy, 2)).isEqualTo("ab");
-            Patience.await("b is back", () -> answers(proxy, 1).equals("b"), () -> "");
+            assertThat(responders(proxy, 2)).isEqualTo("ab");
+            Polling.await("b is back", () -> responders(proxy, 1).equals("b"), () -> "");
             assertThat(proxy.backend("f").counters().sum(Counter.EJECTIONS)).isEqualTo(2);
         }
     }
 
     @Test
-    void outliers_beyondTheShare_stayIn() {
+    void outliers_beyondTheMaximumShare_areNotEjected() {
         try (RunningProxy proxy =
                 RunningProxy.start(
                         config(
@@ -136,19 +136,19 @@ class ResilienceTest {
                                 bad('b'),
                                 bad('c'),
                                 bad('d')))) {
-            assertThat(answers(proxy, 12)).matches("ab[cd]+").contains("c", "d");
+            assertThat(responders(proxy, 12)).matches("ab[cd]+").contains("c", "d");
         }
     }
 
     @Test
-    void outlier_thatHangsUp_isEjected() {
+    void outlier_thatDisconnects_isEjected() {
         try (RunningProxy proxy =
                 RunningProxy.start(
                         config(
                                 "option outlier-ejection errors 1 time 1h",
                                 good('a'),
                                 "server b 127.0.0.1:" + port(Wire::readHead)))) {
-            assertThat(answers(proxy, 6)).isEqualTo("a-aaaa");
+            assertThat(responders(proxy, 6)).isEqualTo("a-aaaa");
         }
     }
 
@@ -162,7 +162,7 @@ class ResilienceTest {
                                 "option outlier-ejection errors 1 time 1h",
                                 good('a'),
                                 "server b 127.0.0.2:" + Ports.free()))) {
-            assertThat(answers(proxy, 6)).isEqualTo("aaaaaa");
+            assertThat(responders(proxy, 6)).isEqualTo("aaaaaa");
             assertThat(proxy.backend("f").counters().sum(Counter.REDISPATCHES)).isEqualTo(1);
         }
     }
@@ -171,12 +171,12 @@ class ResilienceTest {
     void circuit_open_sparesTheServers_overAReloadToo() throws Exception {
         String config = config("option circuit-breaker min-requests 3 window 1h open 1h", bad('a'));
         try (RunningProxy proxy = RunningProxy.start(config)) {
-            assertThat(answers(proxy, 5)).isEqualTo("aaa--");
+            assertThat(responders(proxy, 5)).isEqualTo("aaa--");
             assertThat(log(proxy, 6))
                     .contains("Backend f: circuit breaker is open, requests are refused.")
                     .anyMatch(line -> line.startsWith("503 PC"));
             proxy.reload(config);
-            assertThat(answers(proxy, 1)).isEqualTo("-");
+            assertThat(responders(proxy, 1)).isEqualTo("-");
         }
     }
 
@@ -193,7 +193,7 @@ class ResilienceTest {
                                                 asked.incrementAndGet() > 2
                                                         ? "200 OK"
                                                         : "500 No")))) {
-            Patience.await("all pass", () -> answers(proxy, 6).equals("aaaaaa"), () -> "");
+            Polling.await("all pass", () -> responders(proxy, 6).equals("aaaaaa"), () -> "");
             assertThat(proxy.backend("f").counters().sum(Counter.CIRCUIT_TRIPS)).isEqualTo(2);
         }
     }
@@ -205,7 +205,7 @@ class ResilienceTest {
                         config(
                                 "option circuit-breaker min-requests 1 failures 1%",
                                 "retry-on 503", "option redispatch", bad('a'), good('b')))) {
-            assertThat(answers(proxy, 4)).isEqualTo("bbbb");
+            assertThat(responders(proxy, 4)).isEqualTo("bbbb");
         }
     }
 
@@ -217,7 +217,7 @@ class ResilienceTest {
                                 "option retry-budget min-retries 2 window 1h",
                                 "retry-on 503",
                                 bad('a')))) {
-            assertThat(answers(proxy, 20)).isEqualTo("a".repeat(20));
+            assertThat(responders(proxy, 20)).isEqualTo("a".repeat(20));
             assertThat(proxy.backend("f").counters().sum(Counter.RETRIES)).isEqualTo(4);
             assertThat(log(proxy, 21))
                     .containsOnlyOnce(
@@ -237,8 +237,8 @@ class ResilienceTest {
                 Wire client = proxy.connect("f").send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
                 Wire asked = slow.accept()) {
             asked.readHead();
-            assertThat(answers(proxy, 5)).isEqualTo("bbbbb");
-            Patience.pause(100);
+            assertThat(responders(proxy, 5)).isEqualTo("bbbbb");
+            Polling.pause(100);
             asked.send("HTTP/1.1 204 No Content\r\n\r\n");
             client.readHead();
             assertThat(proxy.backend("f").servers().getFirst().feedback().timeUs().value())
@@ -256,12 +256,12 @@ class ResilienceTest {
                                 "http-response del-header X-Load",
                                 server('a', () -> "200 OK\r\nx-load: " + ofA),
                                 server('b', () -> "200 OK\r\nx-load: " + ofB)))) {
-            assertThat(count(answers(proxy, 52).substring(2), 'a')).isBetween(share - 1, share + 1);
+            assertThat(count(responders(proxy, 52).substring(2), 'a')).isBetween(share - 1, share + 1);
         }
     }
 
     @Test
-    void agent_tellingAWeight_shiftsTheTraffic() throws Exception {
+    void agent_reportingAWeight_shiftsTheTraffic() throws Exception {
         String lines =
                 config(
                         good('a')
@@ -270,13 +270,13 @@ class ResilienceTest {
                         good('b') + " weight 100");
         int port = Ports.free();
         try (var _ = ServerUnderTest.start(lines.replace(":1\n", ":" + port + "\n"))) {
-            Patience.await(
-                    "a fifth", () -> count(answers(port, 20), 'a') == 4, () -> answers(port, 20));
+            Polling.await(
+                    "a fifth", () -> count(responders(port, 20), 'a') == 4, () -> responders(port, 20));
         }
     }
 
     @Test
-    void metrics_ofThePage_areAllTold() throws Exception {
+    void metrics_documented_areAllExported() throws Exception {
         String lines =
                 config(
                         "http-request use-service prometheus-exporter if { path /metrics }",
@@ -293,14 +293,14 @@ class ResilienceTest {
         int port = Ports.free();
         try (var _ = ServerUnderTest.start(lines.replace(":1\n", ":" + port + "\n"));
                 Wire client = ScriptedClient.connect(port)) {
-            assertThat(answers(port, 2)).isEqualTo("ab");
+            assertThat(responders(port, 2)).isEqualTo("ab");
             Supplier<String> metrics =
                     () -> client.send("GET /metrics HTTP/1.1\r\nHost: h\r\n\r\n").readMessage();
-            Patience.await(
+            Polling.await(
                     "the load",
                     () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
                     metrics);
-            String page = Files.readString(ProjectFolder.root().resolve("docs/guides/resilience.md"));
+            String page = Files.readString(ProjectDirectory.root().resolve("docs/guides/resilience.md"));
             assertThat(metrics.get())
                     .contains(
                             Pattern.compile("haproxy_\\w+")
@@ -313,9 +313,9 @@ class ResilienceTest {
     }
 
     @Test
-    void canary_ofThePage_isStickyAndChangesAtRunTime(@TempDir Path folder) throws Exception {
-        Path shares = Files.writeString(folder.resolve("canary.map"), "web 5\n");
-        Path socket = folder.resolve("s");
+    void canary_documented_isStickyAndChangesAtRunTime(@TempDir Path directory) throws Exception {
+        Path shares = Files.writeString(directory.resolve("canary.map"), "web 5\n");
+        Path socket = directory.resolve("s");
         String stable = good('s');
         String canary = good('c');
         int port = Ports.free();
@@ -332,14 +332,14 @@ class ResilienceTest {
                         "server next 192.0.2.9:8080",
                         canary);
         try (var _ = ServerUnderTest.start(Recipe.of("resilience.md", "canary.cfg", here))) {
-            String few = answers(port, 100);
+            String few = responders(port, 100);
             assertThat(count(few, 'c')).isBetween(1L, 10L);
-            assertThat(RuntimeClient.ask(socket, "set map " + shares + " web 25")).isBlank();
-            String more = answers(port, 100);
+            assertThat(RuntimeClient.send(socket, "set map " + shares + " web 25")).isBlank();
+            String more = responders(port, 100);
             assertThat(count(more, 'c')).isBetween(15L, 35L);
             assertThat(more).matches(few.replace('s', '.'));
-            RuntimeClient.ask(socket, "disable server canary/c");
-            assertThat(answers(port, 30)).matches("s+");
+            RuntimeClient.send(socket, "disable server canary/c");
+            assertThat(responders(port, 30)).matches("s+");
         }
     }
 }

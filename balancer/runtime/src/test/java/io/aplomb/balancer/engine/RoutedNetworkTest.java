@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.testkit.Ports;
-import io.aplomb.testkit.ProjectFolder;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -26,11 +26,11 @@ class RoutedNetworkTest {
     private final String balancer = "aplomb-balancer-" + ProcessHandle.current().pid();
     private final String server = "aplomb-server-" + ProcessHandle.current().pid();
     private final int port = Ports.free();
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeAll
     static void needsRoot() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
         var _ = RequiredTool.path("nft");
     }
@@ -61,7 +61,7 @@ class RoutedNetworkTest {
     }
 
     @Test
-    void usesrc_onlyWithTheDocumentedRecipe_getsItsAnswers() throws Exception {
+    void usesrc_onlyWithTheDocumentedSetup_getsResponses() throws Exception {
         Process probe =
                 new ProcessBuilder(
                                 RequiredTool.path("nft").toString(),
@@ -69,12 +69,12 @@ class RoutedNetworkTest {
                                 "table ip probe { chain c { socket transparent 1; }; }")
                         .start();
         assumeTrue(probe.waitFor() == 0, "this kernel has no nft_socket");
-        String page = Files.readString(ProjectFolder.root().resolve("docs/guides/sockets.md"));
+        String page = Files.readString(ProjectDirectory.root().resolve("docs/guides/sockets.md"));
         int recipe = page.indexOf("nft add table");
         String source = "source 0.0.0.0 usesrc clientip\n";
         try (var running =
                 ServerUnderTest.start(configuration() + source + "timeout connect 100ms\n")) {
-            assertThat(ask()).startsWith("HTTP/1.1 503");
+            assertThat(request()).startsWith("HTTP/1.1 503");
 
             run(
                     RequiredTool.path("ip").toString(),
@@ -86,7 +86,7 @@ class RoutedNetworkTest {
                     page.substring(recipe, page.indexOf("```", recipe)));
             running.reload(configuration() + source);
 
-            assertThat(ask()).contains("x-peer: 198.51.100.7");
+            assertThat(request()).contains("x-peer: 198.51.100.7");
         }
     }
 
@@ -94,18 +94,18 @@ class RoutedNetworkTest {
     @Test
     void upgrade_listenersOfOneAddressInTwoNamespaces_eachKeepsItsSocket() throws Exception {
         try (var old = ServerUnderTest.start(configuration());
-                var _ = ServerUnderTest.takingOver(folder.resolve("s"), configuration())) {
+                var _ = ServerUnderTest.takingOver(directory.resolve("s"), configuration())) {
             old.server().stop();
             old.server().awaitEnd();
 
-            assertThat(ask()).contains("x-peer: 192.0.2.1");
+            assertThat(request()).contains("x-peer: 192.0.2.1");
         }
     }
 
     private String configuration() {
         return ServerUnderTest.global(
                         "nbthread 1\nnoreuseport\nstats socket "
-                                + folder.resolve("s")
+                                + directory.resolve("s")
                                 + " expose-fd listeners")
                 + """
                 frontend other
@@ -122,7 +122,7 @@ class RoutedNetworkTest {
                         .formatted(balancer, server, port);
     }
 
-    private String ask() {
+    private String request() {
         try (Wire client = ScriptedClient.connect(port)) {
             return client.send(GET).readHead();
         }
@@ -132,7 +132,7 @@ class RoutedNetworkTest {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
         Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 }

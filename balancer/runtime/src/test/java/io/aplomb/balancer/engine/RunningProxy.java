@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Test fixture that runs an engine on one loop, with a configuration given as text. */
 public final class RunningProxy implements AutoCloseable {
 
-    private static final long LOG_PATIENCE_S = 60;
+    private static final long LOG_TIMEOUT_S = 60;
 
     private static final String DEFAULTS =
             """
@@ -66,7 +66,7 @@ public final class RunningProxy implements AutoCloseable {
         Recorder recorder = new Recorder();
         try {
             ProxyEngine engine = ProxyEngine.start(plan(config), recorder.options());
-            engine.begin();
+            engine.startAccepting();
             return new RunningProxy(engine, recorder);
         } catch (BindFailure failure) {
             throw new AssertionError(failure);
@@ -240,7 +240,7 @@ public final class RunningProxy implements AutoCloseable {
     /** Waits for the next log line and returns it. */
     public String nextLog() {
         try {
-            String line = recorder.lines.poll(LOG_PATIENCE_S, TimeUnit.SECONDS);
+            String line = recorder.lines.poll(LOG_TIMEOUT_S, TimeUnit.SECONDS);
             if (line == null) {
                 throw new AssertionError("no log line");
             }
@@ -270,7 +270,7 @@ public final class RunningProxy implements AutoCloseable {
 
     /** Collects the log lines. */
     private static final class Recorder
-            implements SessionServices, EngineOptions.Surroundings, Clock {
+            implements SessionServices, EngineOptions.RuleResources, Clock {
         private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
         EngineOptions options() {
@@ -278,7 +278,7 @@ public final class RunningProxy implements AutoCloseable {
         }
 
         @Override
-        public void begun(Stream stream) {}
+        public void responseStarted(Stream stream) {}
 
         @Override
         public void log(Stream stream) {
@@ -286,7 +286,7 @@ public final class RunningProxy implements AutoCloseable {
         }
 
         @Override
-        public void connectionFailed(Stream stream, boolean silence) {
+        public void connectionFailed(Stream stream, boolean noData) {
             lines.add(String.valueOf(stream.client().errorText()));
         }
 
@@ -315,12 +315,12 @@ public final class RunningProxy implements AutoCloseable {
 
         @Override
         public PreparedReply statistics(Proxy proxy, Stream stream, boolean mayKeep) {
-            return PreparedReply.SILENCE;
+            return PreparedReply.SILENT_CLOSE;
         }
 
         @Override
         public PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep) {
-            return PreparedReply.SILENCE;
+            return PreparedReply.SILENT_CLOSE;
         }
 
         @Override
@@ -328,8 +328,8 @@ public final class RunningProxy implements AutoCloseable {
                 Resolvers section,
                 String host,
                 boolean prefersV4,
-                Consumer<@Nullable IpAddress> then) {
-            then.accept(null);
+                Consumer<@Nullable IpAddress> callback) {
+            callback.accept(null);
         }
 
         @Override

@@ -16,16 +16,16 @@ final class RuntimeClient {
     private RuntimeClient() {}
 
     /** Sends one command line and returns the response. */
-    static String ask(Path socket, String line) throws IOException {
+    static String send(Path socket, String line) throws IOException {
         try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             client.write(ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8)));
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
             while (client.read(buffer) >= 0) {
-                answer.write(buffer.array(), 0, buffer.position());
+                response.write(buffer.array(), 0, buffer.position());
                 buffer.clear();
             }
-            return answer.toString(StandardCharsets.UTF_8);
+            return response.toString(StandardCharsets.UTF_8);
         }
     }
 }

@@ -10,29 +10,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the input size limits of the runtime socket. */
 @Timeout(120)
 class RuntimeInputTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
-    private String ask(String global, String input) throws Exception {
-        Path socket = folder.resolve("s");
+    private String send(String global, String input) throws Exception {
+        Path socket = directory.resolve("s");
         try (var _ =
                 ServerUnderTest.start(
                         ServerUnderTest.global(
                                 "stats timeout 1m\nstats socket " + socket + "\n" + global))) {
-            return RuntimeClient.ask(socket, input);
+            return RuntimeClient.send(socket, input);
         }
     }
 
     @Test
     void commands_moreThanABufferHolds_areAllAnswered() throws Exception {
         String command = "show version <<\n" + "é".repeat(500) + "\n\n";
-        assertThat(ask("", "prompt\n" + command.repeat(60) + "quit").lines())
+        assertThat(send("", "prompt\n" + command.repeat(60) + "quit").lines())
                 .filteredOn("> + + test"::equals)
                 .hasSize(60);
     }
 
     @Test
     void payload_withALargerBufsize_mayBeLarger() throws Exception {
-        assertThat(ask("tune.bufsize 65536", "show version <<\n" + "x".repeat(40_000) + "\n"))
+        assertThat(send("tune.bufsize 65536", "show version <<\n" + "x".repeat(40_000) + "\n"))
                 .isEqualTo("test\n\n");
     }
 }

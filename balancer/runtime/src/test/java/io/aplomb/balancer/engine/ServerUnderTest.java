@@ -166,9 +166,9 @@ final class ServerUnderTest implements AutoCloseable {
         @Override
         public Content read(String path) {
             try {
-                return new Content.Octets(Bytes.of(Files.readAllBytes(Path.of(path))));
+                return new Content.Data(Bytes.of(Files.readAllBytes(Path.of(path))));
             } catch (IOException _) {
-                return new Content.Octets(Bytes.EMPTY);
+                return new Content.Data(Bytes.EMPTY);
             }
         }
     }

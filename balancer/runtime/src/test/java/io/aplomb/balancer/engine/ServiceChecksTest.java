@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceChecksTest {
 
     /** Reached only on failure. */
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private static final HexFormat HEX = HexFormat.of();
 
@@ -57,7 +57,7 @@ class ServiceChecksTest {
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
     @Test
-    void mysql_withoutUser_isWellWithItsGreeting() throws Exception {
+    void mysql_withoutUser_passesOnTheGreeting() throws Exception {
         String line = checked("option mysql-check", wire -> wire.send(GREETING).expectEnd());
 
         assertThat(line)
@@ -68,32 +68,32 @@ class ServiceChecksTest {
 
     @Test
     void mysql_withUser_logsIn() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         String line =
                 checked(
                         "option mysql-check user haproxy",
                         wire -> {
                             wire.send(GREETING);
-                            heard.add(HEX.formatHex(wire.readBytes(50)));
+                            received.add(HEX.formatHex(wire.readBytes(50)));
                             wire.send(WELCOME).expectEnd();
                         });
 
         assertThat(line).contains("succeeded").contains("info: \"8.0.30\"");
-        assertThat(heard)
+        assertThat(received)
                 .containsExactly(
                         "290000010082000000800001210000000000000000000000000000000000000000000000"
                                 + "686170726f787900000100000001");
     }
 
     @Test
-    void mysql_refusingAnOldLogin_isDownWithItsWords() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void mysql_refusingAnOldLogin_isDownWithItsMessage() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         String line =
                 checked(
                         "option mysql-check user haproxy pre-41",
                         wire -> {
                             wire.send(GREETING);
-                            heard.add(HEX.formatHex(wire.readBytes(23)));
+                            received.add(HEX.formatHex(wire.readBytes(23)));
                             wire.send(DENIED).expectEnd();
                         });
 
@@ -101,11 +101,11 @@ class ServiceChecksTest {
                 .startsWith(
                         "Health check for server app/s failed, reason: Layer7 wrong status,"
                                 + " code: 1045, info: \"Denied\",");
-        assertThat(heard).containsExactly("0e0000010080000001686170726f787900000100000001");
+        assertThat(received).containsExactly("0e0000010080000001686170726f787900000100000001");
     }
 
     @Test
-    void tcpCheck_afterASend_looksAtTheNewAnswerOnly() throws Exception {
+    void tcpCheck_afterASend_matchesOnlyTheNewResponse() throws Exception {
         String line =
                 checked(
                         """
@@ -123,17 +123,17 @@ class ServiceChecksTest {
     }
 
     @Test
-    void program_isToldOfTheServer_andJudgesIt(@TempDir Path folder) throws Exception {
-        Path told = folder.resolve("told");
+    void externalCheck_getsTheServerDetails_andDecidesItsState(@TempDir Path directory) throws Exception {
+        Path reported = directory.resolve("told");
         program(
-                folder.resolve("judge"),
+                directory.resolve("judge"),
                 """
                 #!/bin/sh
                 echo "$@" "$HAPROXY_PROXY_NAME/$HAPROXY_SERVER_NAME" "[$HAPROXY_PROXY_ADDR]" \\
                     $HAPROXY_SERVER_ID $HAPROXY_SERVER_MAXCONN $HAPROXY_SERVER_PROTO "$PATH" > %s
                 exit 3
                 """
-                        .formatted(told));
+                        .formatted(reported));
         RunningProxies proxies =
                 running(
                         """
@@ -146,7 +146,7 @@ class ServiceChecksTest {
                             external-check path %s
                             server s 192.0.2.1:8080 check inter 1d maxconn 7
                         """
-                                .formatted(folder));
+                                .formatted(directory));
         try (HealthChecks checks = start(proxies)) {
             assertThat(checks.nowMs()).isPositive();
             assertThat(nextLine())
@@ -154,12 +154,12 @@ class ServiceChecksTest {
                             "Health check for server app/s failed, reason: External check error,"
                                     + " code: 3,");
         }
-        assertThat(told).hasContent("NOT_USED NOT_USED 192.0.2.1 8080 app/s [] 1 7 h1 " + folder);
+        assertThat(reported).hasContent("NOT_USED NOT_USED 192.0.2.1 8080 app/s [] 1 7 h1 " + directory);
     }
 
     @Test
-    void program_thatDoesNotEnd_isEnded(@TempDir Path folder) throws Exception {
-        program(folder.resolve("judge"), "#!/bin/sh\nexec sleep 600\n");
+    void externalCheck_thatHangs_isKilled(@TempDir Path directory) throws Exception {
+        program(directory.resolve("judge"), "#!/bin/sh\nexec sleep 600\n");
         RunningProxies proxies =
                 running(
                         """
@@ -174,7 +174,7 @@ class ServiceChecksTest {
                             external-check path /usr/bin:/bin
                             server s 192.0.2.1:8080 check inter 1d
                         """
-                                .formatted(folder));
+                                .formatted(directory));
         try (HealthChecks checks = start(proxies)) {
             assertThat(checks.nowMs()).isPositive();
             assertThat(nextLine()).contains(" failed, reason: External check timeout,");
@@ -228,14 +228,14 @@ class ServiceChecksTest {
     }
 
     @Test
-    void webSocket_askedForWithoutAKey_getsOne() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    void webSocket_requestedWithoutAKey_getsOne() throws Exception {
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
         checked(
                 "option httpchk\n http-check send ver HTTP/1.1 hdr connection upgrade"
                         + " hdr upgrade websocket",
-                wire -> heard.add(wire.readHead()));
+                wire -> received.add(wire.readHead()));
 
-        assertThat(heard.poll()).containsPattern("\r\nsec-websocket-key: .{22}==\r\n");
+        assertThat(received.poll()).containsPattern("\r\nsec-websocket-key: .{22}==\r\n");
     }
 
     private String checked(String option, java.util.function.Consumer<Wire> script)
@@ -264,7 +264,7 @@ class ServiceChecksTest {
 
     private String nextLine() throws InterruptedException {
         return Check.present(
-                lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS), "line of the log in time");
+                lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS), "line of the log in time");
     }
 
     private static RunningProxies running(String config) {
@@ -278,16 +278,16 @@ class ServiceChecksTest {
                 facts,
                 new ProcessVariables(),
                 CLOCK,
-                new Told(lines),
+                new LogCollector(lines),
                 server -> {
                     throw new AssertionError(server.name() + " has no TLS");
                 });
     }
 
     /** Forwards the log lines to the test. */
-    private record Told(BlockingQueue<String> lines) implements HealthEvents {
+    private record LogCollector(BlockingQueue<String> lines) implements HealthEvents {
         @Override
-        public void look(ServerRuntime server) {}
+        public void serverUpdated(ServerRuntime server) {}
 
         @Override
         public void log(ServerRuntime server, HealthOutcome.Line line) {
@@ -301,10 +301,10 @@ class ServiceChecksTest {
     @Test
     void firstCheck_aShortIntervalAndASilentServer_waitsASecond() throws Exception {
         try (ScriptedServer silent = ScriptedServer.listening();
-                SteeredServer proxy =
-                        new SteeredServer(
+                ControlledServer proxy =
+                        new ControlledServer(
                                 "option httpchk\n server s %s check inter 20ms downinter 1h"
-                                        .formatted(SteeredServer.address(silent)))) {
+                                        .formatted(ControlledServer.address(silent)))) {
             proxy.awaitStat("s", "status", "DOWN");
 
             assertThat(Integer.parseInt(proxy.stat("s", "check_duration"))).isGreaterThan(900);

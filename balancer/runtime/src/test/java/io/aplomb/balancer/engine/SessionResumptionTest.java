@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class SessionResumptionTest {
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final int port = Ports.free();
 
@@ -29,34 +29,34 @@ class SessionResumptionTest {
         "TLSv1.2, no-tls-tickets, TLSv1.2 1",
         "TLSv1.3, no-tls-tickets, TLSv1.3 1"
     })
-    void session_comingBack_isToldFromANewOne(String version, String options, String second)
+    void session_resumed_isDistinguishedFromANewOne(String version, String options, String second)
             throws Exception {
         try (ServerUnderTest _ = ServerUnderTest.start(config(options))) {
             SSLContext client = newClient();
-            assertThat(ask(client, version)).isEqualTo(version + " 0");
-            assertThat(ask(client, version)).isEqualTo(second);
-            assertThat(ask(newClient(), version)).isEqualTo(version + " 0");
+            assertThat(request(client, version)).isEqualTo(version + " 0");
+            assertThat(request(client, version)).isEqualTo(second);
+            assertThat(request(newClient(), version)).isEqualTo(version + " 0");
         }
     }
 
     @Test
-    void session_ofBeforeAReload_isResumed() throws Exception {
+    void session_createdBeforeAReload_isResumed() throws Exception {
         try (ServerUnderTest server = ServerUnderTest.start(config(""))) {
             SSLContext client = newClient();
-            assertThat(ask(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
+            assertThat(request(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
             server.reload(config(""));
-            assertThat(ask(client, "TLSv1.3")).isEqualTo("TLSv1.3 1");
+            assertThat(request(client, "TLSv1.3")).isEqualTo("TLSv1.3 1");
         }
     }
 
     @Test
-    void session_madeWhereClientsAreJudgedOtherwise_isNotResumed() throws Exception {
+    void session_createdUnderOtherClientVerification_isNotResumed() throws Exception {
         try (ServerUnderTest server = ServerUnderTest.start(config(""))) {
             SSLContext client = newClient();
-            assertThat(ask(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
+            assertThat(request(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
             server.reload(
                     config("verify optional ca-file " + ServerUnderTest.certificate("ca.pem")));
-            assertThat(ask(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
+            assertThat(request(client, "TLSv1.3")).isEqualTo("TLSv1.3 0");
         }
     }
 
@@ -67,8 +67,8 @@ class SessionResumptionTest {
                         "tune.ssl.cachesize 0\nssl-default-bind-options no-tls-tickets");
         try (ServerUnderTest _ = ServerUnderTest.start(global + config(""))) {
             SSLContext client = newClient();
-            assertThat(ask(client, "TLSv1.2")).isEqualTo("TLSv1.2 0");
-            assertThat(ask(client, "TLSv1.2")).isEqualTo("TLSv1.2 0");
+            assertThat(request(client, "TLSv1.2")).isEqualTo("TLSv1.2 0");
+            assertThat(request(client, "TLSv1.2")).isEqualTo("TLSv1.2 0");
         }
     }
 
@@ -89,20 +89,20 @@ class SessionResumptionTest {
     }
 
     /** Sends a request and returns the response body. The client's context caches its sessions. */
-    private String ask(SSLContext client, String version) throws Exception {
+    private String request(SSLContext client, String version) throws Exception {
         try (SSLSocket socket =
                 (SSLSocket)
                         client.getSocketFactory()
                                 .createSocket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
             socket.setEnabledProtocols(new String[] {version});
             socket.getOutputStream()
                     .write(
                             "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"
                                     .getBytes(StandardCharsets.US_ASCII));
-            String answer =
+            String response =
                     new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            return answer.substring(answer.indexOf("\r\n\r\n") + 4);
+            return response.substring(response.indexOf("\r\n\r\n") + 4);
         }
     }
 }

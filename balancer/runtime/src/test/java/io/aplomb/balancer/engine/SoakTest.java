@@ -8,8 +8,8 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Gauge;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.transport.Faults;
-import io.aplomb.testkit.Patience;
+import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.netty.buffer.ByteBufAllocator;
@@ -93,31 +93,31 @@ class SoakTest {
     private volatile int minute;
 
     @Test
-    void hour_ofEverything_losesNoAnswerBufferOrSocket() throws Exception {
-        long bugs = Faults.bugs();
+    void hour_ofMixedTraffic_losesNoResponseBufferOrSocket() throws Exception {
+        long bugs = PipelineErrors.bugs();
         try (EchoOrigin steady = new EchoOrigin();
-                EchoOrigin mortal = new EchoOrigin();
+                EchoOrigin crashing = new EchoOrigin();
                 ScriptedServer application = ScriptedServer.running(EchoApplication::serve)) {
-            SoakVisits visits = new SoakVisits(Ports.free(), Ports.free(), Ports.free());
+            SoakScenarios scenarios = new SoakScenarios(Ports.free(), Ports.free(), Ports.free());
             String config =
                     CONFIG.formatted(
-                            visits.clearPort(),
-                            visits.tlsPort(),
+                            scenarios.clearPort(),
+                            scenarios.tlsPort(),
                             ServerUnderTest.certificate("site-pkcs1.pem"),
-                            visits.tcpPort(),
+                            scenarios.tcpPort(),
                             steady.port(),
-                            mortal.port(),
+                            crashing.port(),
                             application.port());
             try (ServerUnderTest proxy = ServerUnderTest.start(config);
                     LeakWatch watch = new LeakWatch()) {
                 Map<Gauge, String> gauges = new LinkedHashMap<>();
                 try (ExecutorService threads = Executors.newCachedThreadPool()) {
                     List<Future<Integer>> clients =
-                            visits.all().stream()
-                                    .map(visit -> threads.submit(() -> repeat(visit)))
+                            scenarios.all().stream()
+                                    .map(scenario -> threads.submit(() -> repeat(scenario)))
                                     .toList();
                     try {
-                        liveTheHour(proxy, config, mortal, gauges);
+                        runTheHour(proxy, config, crashing, gauges);
                     } finally {
                         minute = MINUTES;
                     }
@@ -125,11 +125,11 @@ class SoakTest {
                         assertThat(client.get()).isPositive();
                     }
                 }
-                Patience.await(
+                Polling.await(
                         "gauges at rest",
-                        () -> restless(gauges).isEmpty(),
-                        () -> restless(gauges).toString());
-                Patience.await(
+                        () -> nonZeroGauges(gauges).isEmpty(),
+                        () -> nonZeroGauges(gauges).toString());
+                Polling.await(
                         "sockets closed",
                         () -> watch.newSockets().isEmpty(),
                         () -> "some are left open");
@@ -138,7 +138,7 @@ class SoakTest {
                         .anyMatch(backend -> backend.counters().sum(Counter.CACHE_HITS) > 0);
             }
         }
-        assertThat(Faults.bugs()).isEqualTo(bugs);
+        assertThat(PipelineErrors.bugs()).isEqualTo(bugs);
     }
 
     @Test
@@ -151,32 +151,32 @@ class SoakTest {
         }
     }
 
-    private int repeat(SoakVisits.Visit visit) throws Exception {
+    private int repeat(SoakScenarios.Scenario scenario) throws Exception {
         int made = 0;
         do {
-            visit.make();
+            scenario.run();
             made++;
-            Patience.pause(10 + 5L * Math.abs(minute - MINUTES / 2));
+            Polling.pause(10 + 5L * Math.abs(minute - MINUTES / 2));
         } while (minute < MINUTES);
         return made;
     }
 
-    private void liveTheHour(
-            ServerUnderTest proxy, String config, EchoOrigin mortal, Map<Gauge, String> gauges)
+    private void runTheHour(
+            ServerUnderTest proxy, String config, EchoOrigin crashing, Map<Gauge, String> gauges)
             throws Exception {
         for (int now = 0; now < MINUTES; now++) {
             minute = now;
-            mortal.dying(now % 10 >= 7);
+            crashing.crashing(now % 10 >= 7);
             if (now % 5 == 3) {
                 proxy.reload(config);
             }
-            note(proxy.server().engine().proxies(), gauges);
-            Patience.pause(MINUTE_MS);
+            collectGauges(proxy.server().engine().proxies(), gauges);
+            Polling.pause(MINUTE_MS);
         }
     }
 
     /** Collects the gauges, since those of previous configurations must also return to zero. */
-    private static void note(RunningProxies proxies, Map<Gauge, String> gauges) {
+    private static void collectGauges(RunningProxies proxies, Map<Gauge, String> gauges) {
         proxies.frontends().forEach(each -> gauges.put(each.openConnections(), each.name()));
         for (BackendRuntime backend : proxies.backends()) {
             gauges.put(backend.sessions(), backend.name() + " sessions");
@@ -190,7 +190,7 @@ class SoakTest {
         }
     }
 
-    private static List<String> restless(Map<Gauge, String> gauges) {
+    private static List<String> nonZeroGauges(Map<Gauge, String> gauges) {
         return gauges.keySet().stream()
                 .filter(gauge -> gauge.current() != 0)
                 .map(gauge -> gauges.get(gauge) + ": " + gauge.current())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.transport.SocketTransfer;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
@@ -29,13 +29,13 @@ class SocketHandoverTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     private static final int CLIENTS = 4;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final int port = Ports.free();
-    private final Map<String, Integer> answers = new ConcurrentHashMap<>();
+    private final Map<String, Integer> responses = new ConcurrentHashMap<>();
     private volatile boolean enough;
 
     private Path socket() {
-        return folder.resolve("s");
+        return directory.resolve("s");
     }
 
     private String configuration(String name) {
@@ -54,7 +54,7 @@ class SocketHandoverTest {
         // More sockets than fit in one message; an abstract name cannot be bound twice.
         String many =
                 IntStream.range(0, 260)
-                        .mapToObj(i -> " bind abns@" + folder.getFileName() + i + "\n")
+                        .mapToObj(i -> " bind abns@" + directory.getFileName() + i + "\n")
                         .collect(Collectors.joining());
         try (var old = ServerUnderTest.start(configuration("old") + many)) {
             // Sockets that were handed over keep listening when the old process pauses.
@@ -73,13 +73,13 @@ class SocketHandoverTest {
                         assertThat(client.readMessage()).endsWith("new");
                     }
                 }
-                assertThat(RuntimeClient.ask(socket(), "show version")).startsWith("test");
+                assertThat(RuntimeClient.send(socket(), "show version")).startsWith("test");
             }
         }
     }
 
     @Test
-    void disabledFrontend_refusesClients_andLendsItsPortUntilItIsEnabled() throws Exception {
+    void disabledFrontend_refusesClients_andReleasesItsPortUntilEnabled() throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (var running = ServerUnderTest.start(configuration("back"))) {
             running.server().command("disable frontend fe");
@@ -98,7 +98,7 @@ class SocketHandoverTest {
     }
 
     @Test
-    void stop_afterItsSocketsWereTaken_leavesTheFileThatHaproxyGoesOnWith() throws Exception {
+    void stop_afterItsSocketsWereTaken_leavesTheFileForHaproxy() throws Exception {
         try (var old = ServerUnderTest.start(configuration("old"));
                 var _ = SocketTransfer.fetch(socket())) {
             old.server().stop();
@@ -118,7 +118,7 @@ class SocketHandoverTest {
 
     @Test
     void takingOver_fromHaproxyThenFromItselfUnderLoad_losesNoRequest() throws Exception {
-        Path file = Files.writeString(folder.resolve("haproxy.cfg"), configuration("haproxy"));
+        Path file = Files.writeString(directory.resolve("haproxy.cfg"), configuration("haproxy"));
         Process haproxy =
                 new ProcessBuilder(
                                 RequiredTool.path("haproxy").toString(),
@@ -126,15 +126,15 @@ class SocketHandoverTest {
                                 "-f",
                                 file.toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile())
+                        .redirectOutput(directory.resolve("log").toFile())
                         .start();
         try {
-            Patience.await("HAProxy serves", () -> ask().equals("haproxy"), this::ask);
+            Polling.await("HAProxy serves", () -> request().equals("haproxy"), this::request);
             List<Thread> clients =
                     IntStream.range(0, CLIENTS)
                             .mapToObj(_ -> Thread.ofPlatform().start(this::load))
                             .toList();
-            awaitAnswersOf("haproxy");
+            awaitResponsesFrom("haproxy");
             try (var first = ServerUnderTest.takingOver(socket(), configuration("first"))) {
                 assertThat(
                                 new ProcessBuilder("kill", "-USR1", Long.toString(haproxy.pid()))
@@ -142,28 +142,28 @@ class SocketHandoverTest {
                                         .waitFor())
                         .isZero();
                 assertThat(haproxy.waitFor(2, TimeUnit.MINUTES)).isTrue();
-                awaitAnswersOf("first");
+                awaitResponsesFrom("first");
                 try (var _ = ServerUnderTest.takingOver(socket(), configuration("second"))) {
                     first.server().drain();
                     first.server().awaitEnd();
-                    awaitAnswersOf("second");
+                    awaitResponsesFrom("second");
                     enough = true;
-                    clients.forEach(Patience::join);
+                    clients.forEach(Polling::join);
                 }
             }
         } finally {
             enough = true;
             haproxy.destroyForcibly();
         }
-        assertThat(answers).containsOnlyKeys("haproxy", "first", "second");
+        assertThat(responses).containsOnlyKeys("haproxy", "first", "second");
     }
 
     /** Generates paced load, so that a slow machine does not run out of ports. */
     private void load() {
         try {
             while (!enough) {
-                answers.merge(ask(), 1, Integer::sum);
-                Patience.pause(2);
+                responses.merge(request(), 1, Integer::sum);
+                Polling.pause(2);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -171,7 +171,7 @@ class SocketHandoverTest {
     }
 
     /** Returns the response body, or a description of the failure. */
-    private String ask() {
+    private String request() {
         try (Wire client = ScriptedClient.connect(port)) {
             return client.send(GET).readToEnd().replaceFirst("(?s).*\r\n\r\n", "");
         } catch (RuntimeException | AssertionError failure) {
@@ -179,8 +179,8 @@ class SocketHandoverTest {
         }
     }
 
-    private void awaitAnswersOf(String name) throws Exception {
-        Patience.await(
-                name + " answers", () -> answers.getOrDefault(name, 0) > 100, answers::toString);
+    private void awaitResponsesFrom(String name) throws Exception {
+        Polling.await(
+                name + " answers", () -> responses.getOrDefault(name, 0) > 100, responses::toString);
     }
 }

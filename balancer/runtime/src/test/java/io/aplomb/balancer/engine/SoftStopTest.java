@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SoftStopTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
 
-    private final ScriptedServer origin = SteeredServer.origin("ok");
+    private final ScriptedServer origin = ControlledServer.origin("ok");
     private final int port = Ports.free();
 
     @AfterEach
@@ -48,8 +48,8 @@ class SoftStopTest {
     }
 
     @Test
-    void grace_whileItLasts_acceptsAndSaysStopping() throws Exception {
-        try (var proxy = new SteeredServer("grace 1h", "")) {
+    void grace_whileItLasts_acceptsAndReportsStopping() throws Exception {
+        try (var proxy = new ControlledServer("grace 1h", "")) {
             assertThat(proxy.get("/alive")).startsWith("HTTP/1.1 200");
             proxy.server().drain();
             assertThat(proxy.get("/alive")).startsWith("HTTP/1.1 503");
@@ -89,7 +89,7 @@ class SoftStopTest {
     void drain_connectionBeforeItsFirstRequest_isServed() throws Exception {
         try (var proxy = start("", "");
                 Wire client = ScriptedClient.connect(port)) {
-            Patience.await(
+            Polling.await(
                     "it is accepted",
                     () -> proxy.server().command("show info").contains("CurrConns: 1\n"),
                     () -> proxy.server().command("show info"));

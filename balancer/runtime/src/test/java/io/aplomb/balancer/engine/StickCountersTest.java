@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 class StickCountersTest {
 
     @Test
-    void moreThanThree_areThereWhenAskedFor() throws ServerStartException {
+    void moreThanThree_whenConfigured_areAvailable() throws ServerStartException {
         int port = Ports.free();
         String config =
                 ServerUnderTest.global("tune.stick-counters 12")

@@ -2,7 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -43,7 +43,7 @@ class SyslogOverTlsTest {
             Supplier<String> arrived = () -> running.server().command("show events arrived");
             for (String path : List.of("/one", "/two")) {
                 client.send("GET " + path + " HTTP/1.1\r\n\r\n").readHead();
-                Patience.await(path, () -> arrived.get().contains(path), arrived::get);
+                Polling.await(path, () -> arrived.get().contains(path), arrived::get);
             }
 
             assertThat(arrived.get().strip()).isEqualTo("/one\n/two");

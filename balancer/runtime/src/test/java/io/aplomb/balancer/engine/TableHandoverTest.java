@@ -13,7 +13,7 @@ class TableHandoverTest {
     private static final String ENTRY = "set table t key 192.0.2.7 data.gpc0 5";
 
     @Test
-    void drainedProgram_givesItsTablesToTheOneThatFollows() throws Exception {
+    void drainedProcess_handsItsTablesToItsSuccessor() throws Exception {
         String config =
                 """
                 peers machines
@@ -32,7 +32,7 @@ class TableHandoverTest {
     }
 
     @Test
-    void peers_speakTls_whereTheirLinesSaySo() throws Exception {
+    void peers_configuredWithSsl_useTls() throws Exception {
         String config =
                 """
                 peers machines

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.protocol.http2.Frames;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -73,13 +73,13 @@ class TlsClosureTest {
             } else {
                 plain.finishSending();
             }
-            Patience.pause(100); // the proxy has stopped reading, so only a write detects the reset
+            Polling.pause(100); // the proxy has stopped reading, so only a write detects the reset
             plain.reset();
-            assertThatThrownBy(() -> pour(server)).isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(() -> writeRepeatedly(server)).isInstanceOf(UncheckedIOException.class);
         }
     }
 
-    private static void pour(Wire server) {
+    private static void writeRepeatedly(Wire server) {
         server.send("HTTP/1.1 200 OK\r\n\r\n");
         byte[] mebibyte = new byte[1 << 20];
         for (int i = 0; i < MAX_MIB; i++) {

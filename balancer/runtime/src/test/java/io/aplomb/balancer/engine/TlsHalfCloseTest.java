@@ -33,7 +33,7 @@ class TlsHalfCloseTest {
     private final int port = Ports.free();
 
     @Test
-    void closeNotify_ofTheClient_leavesTheWayBackOpen() throws Exception {
+    void closeNotify_ofTheClient_leavesTheOtherDirectionOpen() throws Exception {
         try (ScriptedServer origin = ScriptedServer.listening();
                 var _ = relaysTo(origin);
                 Socket client = trustingAll().createSocket("127.0.0.1", port)) {
@@ -47,7 +47,7 @@ class TlsHalfCloseTest {
     }
 
     @Test
-    void end_ofTheServer_isToldByCloseNotify() throws Exception {
+    void end_ofTheServer_isSignaledByCloseNotify() throws Exception {
         try (ScriptedServer origin = ScriptedServer.listening();
                 var _ = relaysTo(origin);
                 Socket raw = new Socket("127.0.0.1", port);

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -47,27 +47,27 @@ class TlsNegotiationTest {
                         .replace("ROOT", ServerUnderTest.certificate("ca.pem")));
     }
 
-    private String ask() {
+    private String request() {
         try (Wire client = ScriptedClient.connect(port)) {
             return client.send("GET / HTTP/1.0\r\n\r\n").readHead();
         }
     }
 
-    private String ask(String global, String bind, String server) throws ServerStartException {
+    private String request(String global, String bind, String server) throws ServerStartException {
         try (var _ = start(global, bind, server)) {
-            return ask();
+            return request();
         }
     }
 
     @Test
     void ciphersuites_onEitherSide_leaveNoOtherSuite() throws Exception {
-        assertThat(ask("ssl-default-bind-ciphersuites " + AES_256, "alpn h2", "alpn h2"))
+        assertThat(request("ssl-default-bind-ciphersuites " + AES_256, "alpn h2", "alpn h2"))
                 .contains("x-back: " + AES_256, "alpn=h2");
-        assertThat(ask("ssl-default-server-ciphersuites " + CHACHA, "", "curves P-384"))
+        assertThat(request("ssl-default-server-ciphersuites " + CHACHA, "", "curves P-384"))
                 .contains("x-front: " + CHACHA + " SECP384R1", "sni=.");
-        assertThat(ask("", "ciphersuites " + AES_256, "ciphersuites " + CHACHA))
+        assertThat(request("", "ciphersuites " + AES_256, "ciphersuites " + CHACHA))
                 .startsWith(REFUSED);
-        assertThatThrownBy(() -> ask("", "ciphersuites TLS_AES_128_CCM_SHA256", ""))
+        assertThatThrownBy(() -> request("", "ciphersuites TLS_AES_128_CCM_SHA256", ""))
                 .hasMessageContaining("leaves none");
     }
 
@@ -75,12 +75,12 @@ class TlsNegotiationTest {
     void ciphersuites_restricted_keepTheOtherRestrictions() throws Exception {
         String only = "ciphersuites " + AES_256;
         String verifying = only + " verify required ca-file ROOT";
-        assertThat(ask("", "no-tlsv13", only + " ciphers ECDHE+CHACHA20 sni str(a.test)"))
+        assertThat(request("", "no-tlsv13", only + " ciphers ECDHE+CHACHA20 sni str(a.test)"))
                 .contains("x-front: ECDHE-RSA-CHACHA20", "sni=a.test");
-        assertThat(ask("", only + " curves prime256v1", "curves X25519")).startsWith(REFUSED);
-        assertThat(ask("", verifying, "")).startsWith("HTTP/1.1 50");
-        assertThat(ask("", verifying, verifying + " crt SITE")).containsPattern("root=/\\w+=");
-        assertThat(ask("", "", verifying + " verifyhost wrong.invalid")).startsWith(REFUSED);
+        assertThat(request("", only + " curves prime256v1", "curves X25519")).startsWith(REFUSED);
+        assertThat(request("", verifying, "")).startsWith("HTTP/1.1 50");
+        assertThat(request("", verifying, verifying + " crt SITE")).containsPattern("root=/\\w+=");
+        assertThat(request("", "", verifying + " verifyhost wrong.invalid")).startsWith(REFUSED);
     }
 
     @ParameterizedTest
@@ -89,16 +89,16 @@ class TlsNegotiationTest {
             throws Exception {
         String only = " ciphersuites " + AES_256;
         try (var _ = start("", bind + only, server + only)) {
-            assertThat(ask()).contains("resumed=0");
-            assertThat(ask()).contains("resumed=" + resumed);
+            assertThat(request()).contains("resumed=0");
+            assertThat(request()).contains("resumed=" + resumed);
         }
     }
 
     @Test
-    void fetches_ofAHandshake_tellCurveNpnAndHello() throws Exception {
+    void fetches_ofAHandshake_reportCurveNpnAndHello() throws Exception {
         String capture = "tune.ssl.capture-buffer-size 512\ntune.ssl.maxrecord 50";
         assertThat(
-                        ask(
+                        request(
                                 capture,
                                 "npn a,http/1.1",
                                 "no-tlsv13 npn http/1.1,b curves P-384 ciphers ECDHE-RSA-AES128-GCM-SHA256"))
@@ -107,33 +107,33 @@ class TlsNegotiationTest {
                         "SECP384R1 http/1.1",
                         "x-hello: 771 C02F 0018 00 ")
                 .containsPattern("signatures=\\w*0804\\w* extensions=\\w*3374");
-        assertThat(ask(capture, "", "")).contains("versions=03040303");
+        assertThat(request(capture, "", "")).contains("versions=03040303");
     }
 
     @Test
-    void npn_agreeingOnH2_hasBothSidesSpeakIt() throws Exception {
-        assertThat(ask("", "npn h2,http/1.1", "no-tlsv13 npn h2,http/1.1"))
+    void npn_negotiatingH2_makesBothSidesUseIt() throws Exception {
+        assertThat(request("", "npn h2,http/1.1", "no-tlsv13 npn h2,http/1.1"))
                 .contains(" 204 ", "http=2", "npn=h2");
     }
 
     @Test
     void minimumVersion_followedByOtherOptions_isNotLowered() throws Exception {
         String minimum = "ssl-default-bind-options ssl-min-ver TLSv1.3";
-        assertThat(ask(minimum + "\nssl-default-bind-options no-tls-tickets", "", "no-tlsv13"))
+        assertThat(request(minimum + "\nssl-default-bind-options no-tls-tickets", "", "no-tlsv13"))
                 .startsWith(REFUSED);
-        assertThat(ask(minimum, "no-tlsv10", "no-tlsv13")).startsWith(REFUSED);
+        assertThat(request(minimum, "no-tlsv10", "no-tlsv13")).startsWith(REFUSED);
     }
 
     /** Repeats the request if the server's reset overtakes its alert. */
     @Test
-    void server_refusingUsAfterTheHandshake_isToldInTheErrors() throws Exception {
+    void server_rejectingTheClientAfterTheHandshake_isReportedInTheErrors() throws Exception {
         try (var _ = start("", "verify required ca-file ROOT", "")) {
-            Patience.await(
+            Polling.await(
                     "the alert is reported",
                     () ->
-                            ask().contains(
+                            request().contains(
                                             "err=43 error:0A00045C:SSL routines::tlsv13 alert certificate required"),
-                    this::ask);
+                    this::request);
         }
     }
 
@@ -146,8 +146,8 @@ class TlsNegotiationTest {
     void checkSsl_withTrafficInClear_usesTheSettingsOfTheLine(
             String server, String bind, String status) throws Exception {
         try (var proxy = start("", bind, "no-ssl check check-ssl " + server)) {
-            Supplier<String> figures = () -> proxy.server().command("show stat");
-            Patience.await("it is checked", () -> figures.get().contains(status), figures);
+            Supplier<String> statistics = () -> proxy.server().command("show stat");
+            Polling.await("it is checked", () -> statistics.get().contains(status), statistics);
         }
     }
 }

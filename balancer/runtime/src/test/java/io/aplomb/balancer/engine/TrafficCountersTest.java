@@ -58,7 +58,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void retry_isASessionOfTheServerMore() {
+    void retry_countsAnotherServerSession() {
         String back = "timeout connect 50ms\n    retries 1\n    server s 127.0.0.1:%d";
         try (RunningProxy proxy = proxy("", back.formatted(Ports.free()));
                 Wire client = proxy.connect("f")) {
@@ -69,7 +69,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void slotOfTheBackendsQueue_isNoChoiceOfTheAlgorithm() {
+    void slotFromTheBackendQueue_isNotCountedAsLoadBalanced() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy =
                         proxy("", "server s 127.0.0.1:%d maxconn 1".formatted(origin.port()));
@@ -92,9 +92,9 @@ class TrafficCountersTest {
     }
 
     private static void awaitQueued(RunningProxy proxy) {
-        long giveUpNs = System.nanoTime() + 30_000_000_000L;
+        long deadlineNs = System.nanoTime() + 30_000_000_000L;
         while (proxy.backend("b").totalQueued() != 1) {
-            assertThat(System.nanoTime()).as("queued in time").isLessThan(giveUpNs);
+            assertThat(System.nanoTime()).as("queued in time").isLessThan(deadlineNs);
             LockSupport.parkNanos(1_000_000);
         }
     }
@@ -117,7 +117,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void request_countsInItsBackendWhenItEnds_andACutBodyIsAnError() {
+    void request_countsInItsBackendWhenItEnds_andATruncatedBodyIsAnError() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy("", "server s 127.0.0.1:" + origin.port());
                 Wire client = proxy.connect("f")) {
@@ -137,7 +137,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void ownAnswers_areInterceptedInTheFrontendOnly_andNoAnswerIsOther() {
+    void localResponses_countAsInterceptedInTheFrontendOnly_andNoResponseAsOther() {
         try (RunningProxy proxy =
                         proxy(
                                 "http-request auth if { http_first_req }",
@@ -184,7 +184,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void ownAnswerOfAListenSection_isTrafficOfItsBackendToo() {
+    void localResponseOfAListenSection_alsoCountsInItsBackend() {
         try (RunningProxy proxy =
                         RunningProxy.start(
                                 """
@@ -224,7 +224,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void fullConn_isATenthOfWhatMayCome() {
+    void fullConn_byDefault_isATenthOfTheFrontendsMaxconn() {
         try (RunningProxy proxy =
                 RunningProxy.start(
                         """

@@ -37,7 +37,7 @@ final class TranscriptFrames {
         return text.startsWith(PREFACE_MARK) || FRAME.matcher(text).lookingAt();
     }
 
-    static String octets(String text) {
+    static String toWire(String text) {
         return FRAME.matcher(text.replace(PREFACE_MARK, PREFACE))
                 .replaceAll(frame -> Matcher.quoteReplacement(encode(frame)));
     }
@@ -47,13 +47,13 @@ final class TranscriptFrames {
         if (text.startsWith(PREFACE_MARK)) {
             wire.expect(PREFACE);
         }
-        List<String> wanted = FRAME.matcher(text).results().map(MatchResult::group).toList();
+        List<String> expected = FRAME.matcher(text).results().map(MatchResult::group).toList();
         assertThat(
-                        wanted.stream()
+                        expected.stream()
                                 .map(_ -> read(wire))
                                 .sorted(Comparator.comparingInt(Frame::stream))
                                 .map(Frame::text))
-                .containsExactlyElementsOf(wanted);
+                .containsExactlyElementsOf(expected);
     }
 
     private static String encode(MatchResult frame) {
@@ -69,7 +69,7 @@ final class TranscriptFrames {
                             each(text, "\r\n", pair -> Frames.field(pair[0], pair[1]));
                     case Frames.SETTINGS ->
                             each(text, " ", pair -> number(pair[0]).substring(2) + number(pair[1]));
-                    default -> each(text, " ", word -> number(word[0]));
+                    default -> each(text, " ", value -> number(value[0]));
                 };
         return Frames.frame(type, flags, Integer.parseInt(frame.group(2)), payload);
     }
@@ -110,15 +110,15 @@ final class TranscriptFrames {
         if (type == Frames.HEADERS) {
             return fields(payload);
         }
-        List<String> words = new ArrayList<>();
+        List<String> values = new ArrayList<>();
         while (payload.isReadable()) {
-            words.add(
+            values.add(
                     (type == Frames.SETTINGS ? payload.readShort() + "=" : "") + payload.readInt());
         }
         if (type == Frames.SETTINGS) {
-            words.sort(null);
+            values.sort(null);
         }
-        return String.join(" ", words);
+        return String.join(" ", values);
     }
 
     /** Decodes a field block on its own, since the proxy uses no dynamic table. */

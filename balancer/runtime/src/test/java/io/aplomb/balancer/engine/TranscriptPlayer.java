@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Player that acts as client, server and syslog server of a load balancer, following the steps of a transcript. */
 final class TranscriptPlayer implements AutoCloseable {
     /** Reached only on failure. */
-    private static final int PATIENCE_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private static final String CLOSED = "<closed>";
     private static final String ANY_ADDRESS = "0x:";
@@ -35,7 +35,7 @@ final class TranscriptPlayer implements AutoCloseable {
     private static final Pattern INCLUDED = Pattern.compile("@<(.*?)>");
 
     private final String name;
-    private final Path folder;
+    private final Path directory;
     private final ScriptedServer origin = ScriptedServer.listening(Ports.free());
     private final DatagramSocket syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress());
 
@@ -43,14 +43,14 @@ final class TranscriptPlayer implements AutoCloseable {
     private final Map<String, Wire> latest = new HashMap<>();
     private final List<Wire> servers = new ArrayList<>();
 
-    TranscriptPlayer(String name, Path folder) throws IOException {
+    TranscriptPlayer(String name, Path directory) throws IOException {
         this.name = name;
-        this.folder = folder;
-        syslog.setSoTimeout(PATIENCE_MS);
+        this.directory = directory;
+        syslog.setSoTimeout(TIMEOUT_MS);
     }
 
     /** Replaces the placeholders in a text with this run's addresses. */
-    String filled(String text) {
+    String expand(String text) {
         return INCLUDED.matcher(text)
                 .replaceAll(found -> pem(found.group(1)))
                 .replace("@N", name)
@@ -59,24 +59,24 @@ final class TranscriptPlayer implements AutoCloseable {
                 .replace("@P", Integer.toString(origin.port()))
                 .replace("@L", Integer.toString(syslog.getLocalPort()))
                 .replace("@R", "src/test/resources")
-                .replace("@T", folder.toString());
+                .replace("@T", directory.toString());
     }
 
     void play(List<String> steps) throws IOException {
         for (String step : steps) {
-            String[] words = step.split(" ", 3);
-            String text = words.length < 3 ? "" : unescaped(filled(words[2]));
-            switch (words[1]) {
-                case "connects" -> connect(words[0]);
+            String[] tokens = step.split(" ", 3);
+            String text = tokens.length < 3 ? "" : unescaped(expand(tokens[2]));
+            switch (tokens[1]) {
+                case "connects" -> connect(tokens[0]);
                 case "sends" ->
-                        wire(words[0])
+                        wire(tokens[0])
                                 .send(
                                         TranscriptFrames.isNotation(text)
-                                                ? TranscriptFrames.octets(text)
+                                                ? TranscriptFrames.toWire(text)
                                                 : text);
-                case "gets" -> expect(wire(words[0]), text);
-                case "finishes" -> wire(words[0]).finishSending();
-                case "closes" -> wire(words[0]).close();
+                case "gets" -> expect(wire(tokens[0]), text);
+                case "finishes" -> wire(tokens[0]).finishSending();
+                case "closes" -> wire(tokens[0]).close();
                 case "has" -> assertThat(nextLogLine()).isEqualTo(text);
                 default -> throw new IllegalArgumentException(step);
             }
@@ -92,19 +92,19 @@ final class TranscriptPlayer implements AutoCloseable {
         syslog.close();
     }
 
-    private void connect(String who) {
+    private void connect(String actor) {
         // The origin's port was free on every address.
-        String address = who.equals("admin") ? "127.0.0.3" : "127.0.0.2";
+        String address = actor.equals("admin") ? "127.0.0.3" : "127.0.0.2";
         clients.add(ScriptedClient.connect(new InetSocketAddress(address, origin.port())));
-        latest.put(who, clients.getLast());
+        latest.put(actor, clients.getLast());
     }
 
-    private Wire wire(String who) {
-        Wire client = latest.get(who);
+    private Wire wire(String actor) {
+        Wire client = latest.get(actor);
         if (client != null) {
             return client;
         }
-        int number = Integer.parseInt(who.substring("server".length()));
+        int number = Integer.parseInt(actor.substring("server".length()));
         while (servers.size() < number) {
             servers.add(origin.accept());
         }
@@ -112,16 +112,16 @@ final class TranscriptPlayer implements AutoCloseable {
     }
 
     private static void expect(Wire wire, String text) {
-        String octets = text.replace(CLOSED, "");
+        String expected = text.replace(CLOSED, "");
         if (text.contains(ANY_ADDRESS)) {
             assertThat(wire.readToEnd().replaceAll("0x\\p{XDigit}+:", ANY_ADDRESS))
-                    .isEqualTo(octets);
+                    .isEqualTo(expected);
             return;
         }
-        if (TranscriptFrames.isNotation(octets)) {
-            TranscriptFrames.expect(wire, octets);
+        if (TranscriptFrames.isNotation(expected)) {
+            TranscriptFrames.expect(wire, expected);
         } else {
-            assertThat(wire.read(octets.length())).isEqualTo(octets);
+            assertThat(wire.read(expected.length())).isEqualTo(expected);
         }
         if (text.endsWith(CLOSED)) {
             wire.expectEnd();
@@ -137,10 +137,10 @@ final class TranscriptPlayer implements AutoCloseable {
     }
 
     private static String unescaped(String text) {
-        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(meaning(found)));
+        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(decodeEscape(found)));
     }
 
-    private static String meaning(MatchResult escape) {
+    private static String decodeEscape(MatchResult escape) {
         if (escape.group(1) != null) {
             return Character.toString(Integer.parseInt(escape.group(1), 16));
         }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.upstream.dns.SmallNameServer;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -38,7 +38,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aTemplateDividesTheAddressesOfItsName() throws Exception {
+    void serverTemplate_distributesTheAddressesOfItsName() throws Exception {
         names.host("app.test", "127.0.0.1", "127.0.0.2");
         String config = configuration("server-template s 3 app.test:8080 %s");
         try (ServerUnderTest proxy = ServerUnderTest.start(config)) {
@@ -58,7 +58,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aServerFollowsTheNameItIsGiven() throws Exception {
+    void server_givenAName_followsIt() throws Exception {
         names.host("app.test", "127.0.0.1");
         names.host("other.test", "127.0.0.2");
         try (ServerUnderTest proxy =
@@ -73,7 +73,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aServerWithAnAddressIsGivenAName_andLogsAndCountsItAsHaproxy() throws Exception {
+    void serverWithAnAddress_givenAName_logsAndCountsLikeHaproxy() throws Exception {
         names.host("app.test", "127.0.0.2");
         try (ServerUnderTest proxy =
                 ServerUnderTest.start(
@@ -84,7 +84,7 @@ class WatchedNamesTest {
 
             proxy.server().command("set server app/s fqdn app.test");
             Supplier<String> log = () -> proxy.server().command("show events buf0");
-            Patience.await(
+            Polling.await(
                     "the line",
                     () ->
                             log.get()
@@ -99,7 +99,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aServiceNeedsNoFurtherAnswerWhenAddressesComeAlong() throws Exception {
+    void srvRecord_withAdditionalAddresses_needsNoFurtherQuery() throws Exception {
         names.sendAdditionalRecords();
         names.service("_http._tcp.app.test", "one.app.test", 8123, 1);
         try (ServerUnderTest proxy =
@@ -112,7 +112,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aNameServerIsAskedOverTcp() throws Exception {
+    void nameServer_overTcp_isQueried() throws Exception {
         names.host("app.test", "127.0.0.5");
         try (ScriptedServer tcp = ScriptedServer.running(names::answerOn);
                 ServerUnderTest proxy =
@@ -127,7 +127,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aServiceSaysPortsAndWeights() throws Exception {
+    void srvRecord_setsPortsAndWeights() throws Exception {
         names.service("_http._tcp.app.test", "one.app.test", 8123, 1000);
         names.host("one.app.test", "127.0.0.7");
         try (ServerUnderTest proxy =
@@ -146,12 +146,12 @@ class WatchedNamesTest {
     }
 
     @Test
-    void requestsFollowAServerThatMovesThoughTheirConnectionsAreKept() throws Exception {
+    void requests_onKeepAliveConnections_followAServerThatMoves() throws Exception {
         names.host("one.app.test", "127.0.0.1");
         int port = Ports.free();
-        try (ScriptedServer former = ScriptedServer.listening();
+        try (ScriptedServer previous = ScriptedServer.listening();
                 ScriptedServer next = ScriptedServer.listening()) {
-            names.service("_http._tcp.app.test", "one.app.test", former.port(), 1);
+            names.service("_http._tcp.app.test", "one.app.test", previous.port(), 1);
             String config =
                     configuration("server a _http._tcp.app.test %s")
                             + "frontend f\n    bind 127.0.0.1:%d\n    default_backend app\n"
@@ -160,13 +160,13 @@ class WatchedNamesTest {
                 await(proxy, servers -> servers.equals(List.of("127.0.0.1")));
                 try (Wire client = ScriptedClient.connect(port)) {
                     client.send(GET);
-                    Wire first = former.accept();
+                    Wire first = previous.accept();
                     first.readHead();
                     first.send(EMPTY);
                     client.readHead();
                     names.service("_http._tcp.app.test", "one.app.test", next.port(), 1);
                     Supplier<String> state = () -> proxy.server().command("show servers state app");
-                    Patience.await(
+                    Polling.await(
                             "the new port",
                             () -> state.get().contains(" " + next.port() + " "),
                             state);
@@ -179,7 +179,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void rulesLookUpWhereTheRequestGoes() throws Exception {
+    void doResolve_inRules_choosesTheDestination() throws Exception {
         names.host("one.test", "127.0.0.1");
         int port = Ports.free();
         int tcpPort = Ports.free();
@@ -205,7 +205,7 @@ class WatchedNamesTest {
     }
 
     @Test
-    void aRuleThatWaitsDuringAReloadGetsItsAnswer() throws Exception {
+    void rule_waitingDuringAReload_getsItsAnswer() throws Exception {
         names.host("one.test", "127.0.0.5");
         int port = Ports.free();
         try (ScriptedServer tcp = ScriptedServer.listening()) {
@@ -263,11 +263,11 @@ class WatchedNamesTest {
                 .formatted(names.port(), server.formatted("resolvers small init-addr none"));
     }
 
-    private static void await(ServerUnderTest proxy, Predicate<List<String>> wanted)
+    private static void await(ServerUnderTest proxy, Predicate<List<String>> expected)
             throws Exception {
-        Patience.await(
+        Polling.await(
                 "the wanted servers",
-                () -> wanted.test(servers(proxy)),
+                () -> expected.test(servers(proxy)),
                 () -> servers(proxy).toString());
     }
 

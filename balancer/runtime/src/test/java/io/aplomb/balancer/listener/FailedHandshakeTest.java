@@ -23,7 +23,7 @@ class FailedHandshakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http", "tcp"})
-    void proxyHeader_wrong_isNamed(String mode) {
+    void proxyHeader_invalid_logsTheSpecificError(String mode) {
         try (RunningProxy proxy = start(mode, "30s")) {
             assertThat(after(proxy, "GET / HTTP/1.0\r\n\r\n")).isEqualTo(NO_HEADER);
             assertThat(after(proxy, "PROXY TCP4 1.2.3.4\r\n")).isEqualTo(BAD_HEADER);
@@ -51,7 +51,7 @@ class FailedHandshakeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http", "tcp"})
-    void proxyHeader_thatDoesNotCome_isATimeout(String mode) {
+    void proxyHeader_neverSent_timesOut(String mode) {
         try (RunningProxy proxy = start(mode, "50ms")) {
             assertThat(after(proxy, ""))
                     .isEqualTo("Timeout while waiting for PROXY protocol header");

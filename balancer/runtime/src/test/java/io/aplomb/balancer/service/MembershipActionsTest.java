@@ -13,7 +13,7 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Check;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,10 @@ class MembershipActionsTest {
     }
 
     @Test
-    void act_wholeLifeOfABackend_tellsSuccessFromRefusal() throws Exception {
+    void act_backendLifecycle_distinguishesSuccessFromRefusal() throws Exception {
         assertThat(done(MembershipVerb.ADD_SERVER, "a", "127.0.0.1:1", "check", "inter", "20ms"))
                 .isTrue();
-        Patience.await(
+        Polling.await(
                 "its check has failed",
                 () -> server.command("show stat").contains("L4CON"),
                 () -> server.command("show stat"));

@@ -26,11 +26,11 @@ class QueueTest {
                         + "\n");
     }
 
-    private static Wish wish() {
-        return new Wish(new Selection(new SplittableRandom(1))).reset(0);
+    private static ServerRequest serverRequest() {
+        return new ServerRequest(new Selection(new SplittableRandom(1))).reset(0);
     }
 
-    private void ask(BackendRuntime backend, String who, Wish wish) {
+    private void requestServer(BackendRuntime backend, String who, ServerRequest serverRequest) {
         Assignment result = new Assignment();
         Waiter waiter =
                 new Waiter() {
@@ -40,11 +40,11 @@ class QueueTest {
                     }
 
                     @Override
-                    public void sentBack(int position) {
+                    public void redispatch(int position) {
                         events.add(who + " back");
                     }
                 };
-        backend.assign(wish, waiter, result);
+        backend.assign(serverRequest, waiter, result);
         if (result.outcome() == Assignment.Outcome.ASSIGNED) {
             waiter.granted(Check.present(result.server(), "server"), 0);
         }
@@ -63,10 +63,10 @@ class QueueTest {
         try (var proxy = proxy("server a 127.0.0.1:9")) {
             BackendRuntime backend = proxy.backend("l");
             ServerRuntime a = backend.servers().getFirst();
-            ask(backend, "1", wish());
-            ask(backend, "2", wish().prefer(a, false).bound(true));
-            ask(backend, "3", wish().prefer(a, false));
-            ask(backend, "4", wish());
+            requestServer(backend, "1", serverRequest());
+            requestServer(backend, "2", serverRequest().prefer(a, false).bound(true));
+            requestServer(backend, "3", serverRequest().prefer(a, false));
+            requestServer(backend, "4", serverRequest());
             disable(a);
             backend.release(a);
             backend.release(a);
@@ -82,7 +82,7 @@ class QueueTest {
                         "server b 127.0.0.1:9 backup",
                         "server c 127.0.0.1:9 backup")) {
             BackendRuntime backend = proxy.backend("l");
-            List.of("1", "2", "3").forEach(who -> ask(backend, who, wish()));
+            List.of("1", "2", "3").forEach(who -> requestServer(backend, who, serverRequest()));
             disable(backend.servers().getFirst());
             assertThat(events).containsExactly("1a", "2b");
         }
@@ -90,13 +90,13 @@ class QueueTest {
 
     /** Simulates another loop releasing a slot just before the second request enters the queue. */
     @Test
-    void slotFreedUnnoticed_goesToWhoWaitsLongest() {
+    void slotFreedConcurrently_goesToTheOldestWaiter() {
         try (var proxy = proxy("server a 127.0.0.1:9")) {
             BackendRuntime backend = proxy.backend("l");
-            ask(backend, "1", wish());
-            ask(backend, "2", wish());
+            requestServer(backend, "1", serverRequest());
+            requestServer(backend, "2", serverRequest());
             backend.servers().getFirst().sessions().decrement();
-            ask(backend, "3", wish());
+            requestServer(backend, "3", serverRequest());
             assertThat(events).containsExactly("1a", "2a");
         }
     }
@@ -114,7 +114,7 @@ class QueueTest {
                 var client = proxy.connect("l")) {
             BackendRuntime backend = proxy.backend("l");
             List.of("1", "2")
-                    .forEach(who -> ask(backend, who, wish().prefer(backend.server("a"), false)));
+                    .forEach(who -> requestServer(backend, who, serverRequest().prefer(backend.server("a"), false)));
             client.send("GET / HTTP/1.1\r\n\r\n");
             assertThat(proxy.nextLog()).startsWith(logged);
         }
@@ -134,7 +134,7 @@ class QueueTest {
     void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
         try (var proxy = proxy("balance leastconn", "server a 127.0.0.1:9 maxqueue 2")) {
             BackendRuntime backend = proxy.backend("l");
-            List.of("1", "2", "3", "4").forEach(who -> ask(backend, who, wish()));
+            List.of("1", "2", "3", "4").forEach(who -> requestServer(backend, who, serverRequest()));
             assertThat(backend.servers().getFirst().queued()).isEqualTo(2);
             assertThat(backend.queued()).isEqualTo(1);
         }

@@ -39,7 +39,7 @@ class RateLimitTest {
     }
 
     @Test
-    void limit_veryHigh_asksAgainAfterAMillisecond() {
+    void limit_veryHigh_retriesAfterAMillisecond() {
         rate.limit(100_000);
         for (int i = 0; i < 100_000; i++) {
             rate.count(3);

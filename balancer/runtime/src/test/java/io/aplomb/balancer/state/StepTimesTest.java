@@ -23,7 +23,7 @@ class StepTimesTest {
     }
 
     @Test
-    void average_ofFew_isTheirsRoundedUp() {
+    void average_ofFewSamples_isRoundedUp() {
         times.record(0, 1, 2, 3, 10);
         times.record(1, 0, 4, 3, 11);
         assertThat(times.averageMs(Step.QUEUE)).isEqualTo(1);
@@ -45,7 +45,7 @@ class StepTimesTest {
     }
 
     @Test
-    void average_ofMoreThanTheWindowAtOnce_isOfThose() {
+    void average_batchLargerThanTheWindow_coversOnlyThatBatch() {
         record(4 * StepTimes.WINDOW, 100);
         assertThat(times.averageMs(Step.TOTAL)).isEqualTo(100);
     }
@@ -80,7 +80,7 @@ class StepTimesTest {
     }
 
     @Test
-    void reload_goesOn() {
+    void reload_keepsTheStatistics() {
         record(4, 100);
         StepTimes next = new StepTimes(2);
         next.continueFrom(times);

@@ -17,7 +17,7 @@ class CertificateFilesTest {
 
     private static final String KEY_BEGINS = "-----BEGIN RSA PRIVATE KEY-----";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -33,19 +33,19 @@ class CertificateFilesTest {
         write(certificate, both.substring(0, begin) + both.substring(end));
         write(key, both.substring(begin, end));
 
-        assertThat(CertificateFiles.withKey(folder.resolve(certificate)).key()).isNotNull();
+        assertThat(CertificateFiles.withKey(directory.resolve(certificate)).key()).isNotNull();
     }
 
     @Test
-    void withKey_keyThatIsNamed_countsBeforeOneBeside() throws Exception {
+    void withKey_configuredKeyFile_takesPrecedenceOverAdjacentOne() throws Exception {
         String both = Files.readString(Path.of(resource()));
         int begin = both.indexOf(KEY_BEGINS);
         int end = both.indexOf("-----\n", begin + KEY_BEGINS.length() + 1) + 6;
         write("site.crt", both.substring(0, begin) + both.substring(end));
         write("site.key", "");
         write("secret", both.substring(begin, end));
-        Path file = folder.resolve("site.crt");
-        Map<String, String> keys = Map.of(file.toString(), folder.resolve("secret").toString());
+        Path file = directory.resolve("site.crt");
+        Map<String, String> keys = Map.of(file.toString(), directory.resolve("secret").toString());
         CertificateSearch search =
                 new CertificateSearch(
                         null,
@@ -60,7 +60,7 @@ class CertificateFilesTest {
     }
 
     private void write(String name, String text) throws Exception {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         var _ = Files.createDirectories(Objects.requireNonNull(file.getParent()));
         var _ = Files.writeString(file, text);
     }

@@ -19,20 +19,20 @@ import org.junit.jupiter.api.Test;
 class ChainVerifierTest {
 
     @Test
-    void chain_inAnyOrderWithStrangers_isGood() throws Exception {
-        Issued root = Issued.root("root");
-        Issued middle = root.issue("middle", 1, Issued.authority(0));
-        assertThat(faults(root, middle.issue("leaf", 1), Issued.root("middle"), root, middle))
+    void chain_inAnyOrderWithUnrelatedCertificates_isValid() throws Exception {
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate middle = root.issue("middle", 1, TestCertificate.authority(0));
+        assertThat(violations(root, middle.issue("leaf", 1), TestCertificate.root("middle"), root, middle))
                 .isEmpty();
     }
 
     @Test
     void verifyDepth_countsIntermediatesOnly() throws Exception {
-        Issued root = Issued.root("root");
-        Issued upper = root.issue("upper", 1, Issued.authority(1));
-        Issued lower = upper.issue("lower", 1, Issued.authority(0));
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate upper = root.issue("upper", 1, TestCertificate.authority(1));
+        TestCertificate lower = upper.issue("lower", 1, TestCertificate.authority(0));
         PeerTrust trust =
-                PeerTrust.inClients(
+                PeerTrust.forClients(
                         new Trust(
                                 List.of(root.certificate(), upper.certificate()),
                                 List.of(),
@@ -48,50 +48,50 @@ class ChainVerifierTest {
                                 List.of(),
                                 1),
                         List.of());
-        assertThat(trust.ofClient(List.of(upper.issue("leaf", 1).certificate())).faults())
+        assertThat(trust.verifyClient(List.of(upper.issue("leaf", 1).certificate())).violations())
                 .isEmpty();
         assertThat(
-                        trust.ofClient(
+                        trust.verifyClient(
                                         List.of(
                                                 lower.issue("leaf", 1).certificate(),
                                                 lower.certificate()))
-                                .faults())
-                .containsExactly(new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, 2));
+                                .violations())
+                .containsExactly(new Verification.Violation(VerifyError.CERT_CHAIN_TOO_LONG, 2));
     }
 
     @Test
-    void namesakeOfTheRoot_isNotTheRoot() throws Exception {
-        Issued root = Issued.root("root");
-        Issued namesake = Issued.root("root");
-        assertThat(faults(root, namesake.issue("leaf", 1), namesake)).containsExactly("7@0");
-        assertThat(faults(root, namesake)).containsExactly("18@0");
+    void certificateWithTheRootsName_isNotTheRoot() throws Exception {
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate impostor = TestCertificate.root("root");
+        assertThat(violations(root, impostor.issue("leaf", 1), impostor)).containsExactly("7@0");
+        assertThat(violations(root, impostor)).containsExactly("18@0");
     }
 
     @Test
-    void issuer_thatMayNotIssue_isAFault() throws Exception {
-        Issued root = Issued.root("root");
-        Issued leaf = root.issue("leaf", 1);
-        assertThat(faults(root, leaf.issue("forged", 1), leaf)).containsExactly("79@1");
-        Issued last = root.issue("last", 1, Issued.authority(0));
-        Issued beyond = last.issue("beyond", 1, Issued.authority(0));
-        assertThat(faults(root, beyond.issue("leaf", 1), beyond, last)).contains("25@2");
+    void issuer_withoutCaRights_isAnError() throws Exception {
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate leaf = root.issue("leaf", 1);
+        assertThat(violations(root, leaf.issue("forged", 1), leaf)).containsExactly("79@1");
+        TestCertificate last = root.issue("last", 1, TestCertificate.authority(0));
+        TestCertificate beyond = last.issue("beyond", 1, TestCertificate.authority(0));
+        assertThat(violations(root, beyond.issue("leaf", 1), beyond, last)).contains("25@2");
     }
 
     @Test
     void trustedIntermediate_withoutItsRoot_isNotEnough() throws Exception {
-        Issued middle = Issued.root("root").issue("middle", 1, Issued.authority(0));
-        assertThat(faults(middle, middle.issue("leaf", 1))).containsExactly("2@1");
+        TestCertificate middle = TestCertificate.root("root").issue("middle", 1, TestCertificate.authority(0));
+        assertThat(violations(middle, middle.issue("leaf", 1))).containsExactly("2@1");
     }
 
     @Test
-    void certificateOfAServer_isNoneOfAClient() throws Exception {
-        Issued root = Issued.root("root");
+    void serverCertificate_isInvalidForAClient() throws Exception {
+        TestCertificate root = TestCertificate.root("root");
         Extension usage =
                 Extension.create(
                         Extension.extendedKeyUsage,
                         false,
                         new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
-        assertThat(faults(root, root.issue("leaf", 1, usage))).containsExactly("26@0");
+        assertThat(violations(root, root.issue("leaf", 1, usage))).containsExactly("26@0");
     }
 
     @Test
@@ -99,30 +99,30 @@ class ChainVerifierTest {
         GeneralSubtree[] ours = {
             new GeneralSubtree(new GeneralName(GeneralName.dNSName, "ours.test"))
         };
-        Issued root =
-                Issued.root(
+        TestCertificate root =
+                TestCertificate.root(
                         "root",
                         Extension.create(
                                 Extension.nameConstraints, true, new NameConstraints(ours, null)));
-        assertThat(faults(root, root.issue("a.ours.test", 1))).isEmpty();
-        assertThat(faults(root, root.issue("a.theirs.test", -1))).containsExactly("10@0", "47@0");
+        assertThat(violations(root, root.issue("a.ours.test", 1))).isEmpty();
+        assertThat(violations(root, root.issue("a.theirs.test", -1))).containsExactly("10@0", "47@0");
     }
 
     @Test
     void revocationList_mustBeGenuineAndCurrent() throws Exception {
-        Issued root = Issued.root("root");
-        Issued leaf = root.issue("leaf", 1);
-        Issued other = root.issue("other", 1);
-        assertThat(faults(root, List.of(root.revoke(other, 1)), leaf)).isEmpty();
-        assertThat(faults(root, List.of(root.revoke(leaf, 1)), leaf)).containsExactly("23@0");
-        assertThat(faults(root, List.of(root.revoke(other, -1)), leaf)).startsWith("12@0");
-        assertThat(faults(root, List.of(Issued.root("root").revoke(other, 1)), leaf))
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate leaf = root.issue("leaf", 1);
+        TestCertificate other = root.issue("other", 1);
+        assertThat(violations(root, List.of(root.revoke(other, 1)), leaf)).isEmpty();
+        assertThat(violations(root, List.of(root.revoke(leaf, 1)), leaf)).containsExactly("23@0");
+        assertThat(violations(root, List.of(root.revoke(other, -1)), leaf)).startsWith("12@0");
+        assertThat(violations(root, List.of(TestCertificate.root("root").revoke(other, 1)), leaf))
                 .startsWith("8@0");
     }
 
     @Test
     void wildcard_coversOneLabel() throws Exception {
-        X509Certificate wild = Issued.root("*.site.test").certificate();
+        X509Certificate wild = TestCertificate.root("*.site.test").certificate();
         assertThat(
                         Stream.of(
                                         "A.site.test",
@@ -134,18 +134,18 @@ class ChainVerifierTest {
                 .containsExactly("A.site.test");
     }
 
-    private static List<String> faults(Issued trusted, Issued... sent) {
-        return faults(trusted, List.of(), sent);
+    private static List<String> violations(TestCertificate trusted, TestCertificate... sent) {
+        return violations(trusted, List.of(), sent);
     }
 
-    private static List<String> faults(Issued trusted, List<X509CRL> lists, Issued... sent) {
+    private static List<String> violations(TestCertificate trusted, List<X509CRL> lists, TestCertificate... sent) {
         Trust trust = new Trust(List.of(trusted.certificate()), List.of(), lists, !lists.isEmpty());
         return ChainVerifier.verify(
-                        Stream.of(sent).map(Issued::certificate).toList(),
+                        Stream.of(sent).map(TestCertificate::certificate).toList(),
                         trust,
                         ChainVerifier.Purpose.CLIENT,
-                        Issued.NOW)
-                .faults()
+                        TestCertificate.NOW)
+                .violations()
                 .stream()
                 .map(fault -> fault.code() + "@" + fault.depth())
                 .toList();

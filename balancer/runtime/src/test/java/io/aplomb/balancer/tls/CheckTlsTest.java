@@ -25,66 +25,66 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class CheckTlsTest {
 
-    private static final long PATIENCE_S = 30;
+    private static final long TIMEOUT_S = 30;
 
     @Test
     void verified_byItsAuthority_passes() throws Exception {
-        assertThat(shakeHands(verifying("ca.pem", null, null), null, false)).isEqualTo("");
+        assertThat(handshake(verifying("ca.pem", null, null), null, false)).isEqualTo("");
     }
 
     @Test
     void verified_byAnotherAuthority_fails() {
-        assertThatThrownBy(() -> shakeHands(verifying("self-pkcs8.pem", null, null), null, false))
+        assertThatThrownBy(() -> handshake(verifying("self-pkcs8.pem", null, null), null, false))
                 .isInstanceOf(SSLHandshakeException.class);
     }
 
     @Test
     void verifyHost_ofItsNames_passes() throws Exception {
         TlsClient settings = verifying("ca.pem", "a.wild.test", null);
-        assertThat(shakeHands(settings, null, false)).isEqualTo("");
+        assertThat(handshake(settings, null, false)).isEqualTo("");
     }
 
     @Test
     void verifyHost_ofAnotherName_fails() {
-        assertThatThrownBy(() -> shakeHands(verifying("ca.pem", "other.test", null), null, false))
+        assertThatThrownBy(() -> handshake(verifying("ca.pem", "other.test", null), null, false))
                 .hasMessageContaining("is not for other.test");
     }
 
     @Test
     void serverName_isSentAndVerified() {
-        assertThatThrownBy(() -> shakeHands(verifying("ca.pem", null, null), "nobody.test", false))
+        assertThatThrownBy(() -> handshake(verifying("ca.pem", null, null), "nobody.test", false))
                 .hasMessageContaining("is not for nobody.test");
     }
 
     @Test
     void verifyNone_takesAnyName() throws Exception {
-        TlsClient careless = client(false, null, null, null);
-        assertThat(shakeHands(careless, "nobody.test", false)).isEqualTo("");
+        TlsClient unverified = client(false, null, null, null);
+        assertThat(handshake(unverified, "nobody.test", false)).isEqualTo("");
     }
 
     @Test
     void certificate_isShownToAServerThatAsksForIt() throws Exception {
         TlsClient settings = verifying("ca.pem", null, "other-sec1.pem");
-        assertThat(shakeHands(settings, null, true)).isEqualTo("CN=other.example.test");
+        assertThat(handshake(settings, null, true)).isEqualTo("CN=other.example.test");
     }
 
     /** Returns the subject of the certificate that the server saw, or an empty string. */
-    private static String shakeHands(TlsClient client, @Nullable String name, boolean asks)
+    private static String handshake(TlsClient client, @Nullable String name, boolean requestsClientCertificate)
             throws Exception {
         CheckTls settings = settings(client);
         SSLContext serving = settings(client(true, "ca.pem", null, "site-pkcs1.pem")).context();
         InetAddress here = InetAddress.getLoopbackAddress();
         try (SSLServerSocket listening =
                 (SSLServerSocket) serving.getServerSocketFactory().createServerSocket(0, 1, here)) {
-            listening.setNeedClientAuth(asks);
+            listening.setNeedClientAuth(requestsClientCertificate);
             CompletableFuture<String> seen =
-                    CompletableFuture.supplyAsync(() -> accept(listening, asks));
+                    CompletableFuture.supplyAsync(() -> accept(listening, requestsClientCertificate));
             try (Socket plain = new Socket(here, listening.getLocalPort());
                     SSLSocket tls = settings.over(plain, "127.0.0.1", name)) {
                 tls.startHandshake();
                 assertThat(tls.getInputStream().read()).isEqualTo('+');
             }
-            return seen.get(PATIENCE_S, TimeUnit.SECONDS);
+            return seen.get(TIMEOUT_S, TimeUnit.SECONDS);
         }
     }
 
@@ -94,10 +94,10 @@ final class CheckTlsTest {
         return CheckTlsContexts.of(client, reader.files());
     }
 
-    private static String accept(SSLServerSocket listening, boolean asks) {
+    private static String accept(SSLServerSocket listening, boolean requestsClientCertificate) {
         try (SSLSocket accepted = (SSLSocket) listening.accept()) {
             accepted.getOutputStream().write('+');
-            return asks ? accepted.getSession().getPeerPrincipal().getName() : "";
+            return requestsClientCertificate ? accepted.getSession().getPeerPrincipal().getName() : "";
         } catch (IOException e) {
             return e.toString();
         }

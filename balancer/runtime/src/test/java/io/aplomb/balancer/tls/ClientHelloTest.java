@@ -21,17 +21,17 @@ class ClientHelloTest {
         ClientHello hello = ClientHello.read(message());
         assertThat(hello.host()).isEqualTo("site.test");
         assertThat(hello.version(TlsParameters.VERSIONS)).isEqualTo("TLSv1.3");
-        assertThat(hello.offer().within(4).ciphers().length()).isEqualTo(4);
-        assertThat(hello.offer().within(4).extensions()).isEqualTo(Bytes.EMPTY);
+        assertThat(hello.offer().truncatedTo(4).ciphers().length()).isEqualTo(4);
+        assertThat(hello.offer().truncatedTo(4).extensions()).isEqualTo(Bytes.EMPTY);
     }
 
     @Test
-    void hello_cutOrDamagedAnywhere_throwsNothing() throws Exception {
+    void hello_truncatedOrCorruptedAnywhere_throwsNothing() throws Exception {
         ByteBuf whole = message();
         for (int at = 0; at < whole.readableBytes(); at++) {
             assertThat(ClientHello.read(whole.slice(0, at)).serverName()).isNull();
-            for (int octet : new int[] {0, 1, 0xFF}) {
-                ClientHello damaged = ClientHello.read(whole.copy().setByte(at, octet));
+            for (int value : new int[] {0, 1, 0xFF}) {
+                ClientHello damaged = ClientHello.read(whole.copy().setByte(at, value));
                 assertThat(damaged.version(TlsParameters.VERSIONS)).startsWith("TLSv1");
             }
         }

@@ -22,30 +22,30 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the auxiliary files of certificates. */
 class CompanionFilesTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void ocspFile_isTakenOver_unlessItIsOfNoUse() throws Exception {
-        Issued root = Issued.root("root");
-        Issued site = root.issue("site", 1);
-        Path file = Files.writeString(folder.resolve("site.pem"), site.pem());
-        Files.writeString(folder.resolve("site.pem.issuer"), root.pem());
+    void ocspFile_isReloaded_unlessItIsUnusable() throws Exception {
+        TestCertificate root = TestCertificate.root("root");
+        TestCertificate site = root.issue("site", 1);
+        Path file = Files.writeString(directory.resolve("site.pem"), site.pem());
+        Files.writeString(directory.resolve("site.pem.issuer"), root.pem());
         LoadedTlsContexts contexts = LoadedTlsContextsTest.contexts(file);
-        byte[] good = root.vouchFor(site, 1);
+        byte[] good = root.ocspResponseFor(site, 1);
         try (FileWatch watch = new FileWatch(contexts)) {
             for (byte[] next :
                     List.of(
                             good,
-                            root.vouchFor(site, -1),
-                            root.vouchFor(root, 1),
+                            root.ocspResponseFor(site, -1),
+                            root.ocspResponseFor(root, 1),
                             new byte[] {48, 0})) {
                 Files.move(
-                        Files.write(folder.resolve("next"), next),
-                        folder.resolve("site.pem.ocsp"),
+                        Files.write(directory.resolve("next"), next),
+                        directory.resolve("site.pem.ocsp"),
                         StandardCopyOption.ATOMIC_MOVE);
-                watch.look();
-                watch.look();
-                assertThat(contexts.files().shown(file.toString()).stapling().response())
+                watch.poll();
+                watch.poll();
+                assertThat(contexts.files().presented(file.toString()).stapling().response())
                         .extracting(OcspResponse::der)
                         .isEqualTo(Bytes.of(good));
             }
@@ -54,10 +54,10 @@ class CompanionFilesTest {
 
     @Test
     void keyFile_thatIsNotAmongTheExtras_isNotRead() throws Exception {
-        Issued site = Issued.root("site");
+        TestCertificate site = TestCertificate.root("site");
         String file =
                 Files.writeString(
-                                folder.resolve("site.pem"),
+                                directory.resolve("site.pem"),
                                 PemText.block("CERTIFICATE", site.certificate().getEncoded()))
                         .toString();
         Files.writeString(Path.of(file + ".key"), PemText.of(site.key()));
@@ -69,7 +69,7 @@ class CompanionFilesTest {
 
     @Test
     void signerKey_opensWithItsPassphraseOnly() throws Exception {
-        Issued root = Issued.root("root");
+        TestCertificate root = TestCertificate.root("root");
         OutputEncryptor cipher =
                 new JceOpenSSLPKCS8EncryptorBuilder(PKCS8Generator.AES_128_CBC)
                         .setProvider(new BouncyCastleProvider())
@@ -80,7 +80,7 @@ class CompanionFilesTest {
                                 "ENCRYPTED PRIVATE KEY",
                                 new JcaPKCS8Generator(root.key(), cipher).generate().getContent())
                         + PemText.block("CERTIFICATE", root.certificate().getEncoded());
-        String file = Files.writeString(folder.resolve("signer.pem"), text).toString();
+        String file = Files.writeString(directory.resolve("signer.pem"), text).toString();
         assertThat(SignerFile.read(new TlsServer.Signer(file, "sesame")).key())
                 .isEqualTo(root.key());
         assertThatThrownBy(() -> SignerFile.read(new TlsServer.Signer(file, "barley")))
@@ -90,7 +90,7 @@ class CompanionFilesTest {
     @Test
     void list_withAMisspeltOption_isRefusedWithItsLine() throws Exception {
         Path list =
-                Files.writeString(folder.resolve("list"), "# sites\nsite.pem [verfy required]\n");
+                Files.writeString(directory.resolve("list"), "# sites\nsite.pem [verfy required]\n");
         assertThatThrownBy(() -> CertificateFiles.list(list.toString(), CertificateSearch.DEFAULT))
                 .hasMessageStartingWith("line 2: unknown ssl keyword verfy");
     }

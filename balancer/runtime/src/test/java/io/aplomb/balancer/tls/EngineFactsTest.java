@@ -21,7 +21,7 @@ class EngineFactsTest {
     private static final int ROUNDS = 50;
 
     @Test
-    void resumed_engineOfTheJdk_isToldByTheKeyManager() throws Exception {
+    void resumed_jdkEngine_isDetectedThroughTheKeyManager() throws Exception {
         List<CertificateFiles.Identity> identities =
                 CertificateFiles.identities(
                         Path.of(
@@ -54,8 +54,8 @@ class EngineFactsTest {
         EmbeddedChannel clientEnd = new EmbeddedChannel(near);
         EmbeddedChannel serverEnd = new EmbeddedChannel(far);
         for (int round = 0; round < ROUNDS; round++) {
-            shuttle(clientEnd, serverEnd);
-            shuttle(serverEnd, clientEnd);
+            transfer(clientEnd, serverEnd);
+            transfer(serverEnd, clientEnd);
         }
         assertThat(near.handshakeFuture().isSuccess()).isTrue();
         boolean resumed = EngineFacts.resumed(far.engine());
@@ -64,7 +64,7 @@ class EngineFactsTest {
         return resumed;
     }
 
-    private static void shuttle(EmbeddedChannel from, EmbeddedChannel to) {
+    private static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
         from.runPendingTasks();
         Object message = from.readOutbound();
         while (message != null) {

@@ -17,17 +17,17 @@ class FileWatchTest {
     @TempDir private Path folder;
 
     @Test
-    void fileRenamedOverTheOldOne_isTakenOver() throws Exception {
+    void fileRenamedOverTheOldOne_isReloaded() throws Exception {
         Path site = write("site.pem", "site-pkcs1.pem");
         Watched watched = watch(site);
         Files.move(write("site.pem.new", "other-sec1.pem"), site, StandardCopyOption.ATOMIC_MOVE);
-        watched.twoLooks();
-        assertThat(watched.shown()).isEqualTo(OTHER);
+        watched.pollTwice();
+        assertThat(watched.presentedName()).isEqualTo(OTHER);
     }
 
     /** Kubernetes replaces the {@code ..data} link to the directory that holds the files. */
     @Test
-    void linkOnTheWayToTheFile_thatLeadsElsewhere_isFollowed() throws Exception {
+    void directoryLink_retargeted_isFollowed() throws Exception {
         Files.createDirectories(folder.resolve("v1"));
         Files.createDirectories(folder.resolve("v2"));
         write("v1/site.pem", "site-pkcs1.pem");
@@ -38,21 +38,21 @@ class FileWatchTest {
         Watched watched = watch(site);
         Path next = Files.createSymbolicLink(folder.resolve("..tmp"), Path.of("v2"));
         Files.move(next, data, StandardCopyOption.ATOMIC_MOVE);
-        watched.twoLooks();
-        assertThat(watched.shown()).isEqualTo(OTHER);
+        watched.pollTwice();
+        assertThat(watched.presentedName()).isEqualTo(OTHER);
     }
 
     @Test
-    void halfAFile_isRefused_andTheWholeOneTakenOver() throws Exception {
+    void partialFile_isRejected_andTheCompleteOneReloaded() throws Exception {
         Path site = write("site.pem", "site-pkcs1.pem");
         Watched watched = watch(site);
         String whole = LoadedTlsContextsTest.pem("other-sec1.pem");
         Files.writeString(site, whole.substring(0, whole.length() / 2));
-        watched.twoLooks();
-        assertThat(watched.shown()).isEqualTo(SITE);
+        watched.pollTwice();
+        assertThat(watched.presentedName()).isEqualTo(SITE);
         Files.writeString(site, whole);
-        watched.twoLooks();
-        assertThat(watched.shown()).isEqualTo(OTHER);
+        watched.pollTwice();
+        assertThat(watched.presentedName()).isEqualTo(OTHER);
     }
 
     @Test
@@ -61,10 +61,10 @@ class FileWatchTest {
         write("certificates/a.pem", "site-pkcs1.pem");
         Watched watched = watch(directory);
         write("certificates/b.pem", "other-sec1.pem");
-        watched.twoLooks();
+        watched.pollTwice();
         assertThat(watched.contexts().files().certificates())
                 .containsOnlyKeys(directory + "/a.pem", directory + "/b.pem");
-        assertThat(watched.shown()).isEqualTo(OTHER);
+        assertThat(watched.presentedName()).isEqualTo(OTHER);
     }
 
     private Path write(String name, String resource) throws Exception {
@@ -79,14 +79,14 @@ class FileWatchTest {
     private record Watched(LoadedTlsContexts contexts, FileWatch watch) {
 
         /** Polls twice, since a file is reloaded only after it is unchanged between two polls. */
-        void twoLooks() {
-            watch.look();
-            watch.look();
+        void pollTwice() {
+            watch.poll();
+            watch.poll();
         }
 
         /** Returns the name in the certificate presented to a client that requests the other site. */
-        String shown() throws Exception {
-            return LoadedTlsContextsTest.shownBy(contexts, "other.example.test");
+        String presentedName() throws Exception {
+            return LoadedTlsContextsTest.presentedName(contexts, "other.example.test");
         }
     }
 }

@@ -47,13 +47,13 @@ final class LoadedTlsContextsTest {
 
     @Test
     void serverName_unknown_getsTheFirstCertificate() throws Exception {
-        TlsSessionFacts client = handshake(server(false), careless(), "nobody.test");
+        TlsSessionFacts client = handshake(server(false), unverified(), "nobody.test");
         assertThat(subject(client)).isEqualTo("www.example.test");
     }
 
     @Test
     void serverName_unknownWithStrictSni_isRefused() {
-        assertThatThrownBy(() -> handshake(server(true), careless(), "nobody.test"))
+        assertThatThrownBy(() -> handshake(server(true), unverified(), "nobody.test"))
                 .hasMessageContaining("handshake");
     }
 
@@ -65,7 +65,7 @@ final class LoadedTlsContextsTest {
 
     @Test
     void certificate_ofUnknownAuthority_isAcceptedWithVerifyNone() throws Exception {
-        TlsSessionFacts client = handshake(server(false), careless(), null);
+        TlsSessionFacts client = handshake(server(false), unverified(), null);
         assertThat(client.handshakeDone()).isTrue();
         assertThat(client.protocol()).isEqualTo("TLSv1.3");
     }
@@ -73,13 +73,13 @@ final class LoadedTlsContextsTest {
     @Test
     void clientCertificate_isShownToAServerThatAsksForIt() throws Exception {
         Bind bind = bind(List.of(file("site-pkcs1.pem")), false, file("ca.pem"));
-        assertThat(subject(handshakes(bind, showing("other-sec1.pem"), null).server()))
+        assertThat(subject(handshakes(bind, presenting("other-sec1.pem"), null).server()))
                 .isEqualTo("other.example.test");
     }
 
     @Test
     void authorities_thatChange_decideWhoIsTrusted() throws Exception {
-        Server target = target(showing("other-sec1.pem"));
+        Server target = target(presenting("other-sec1.pem"));
         Bind bind = bind(List.of(file("site-pkcs1.pem")), false, file("ca.pem"));
         LoadedTlsContexts contexts = LoadedTlsContexts.load(List.of(bind), List.of(target));
         assertThat(subject(handshakes(contexts, bind, target, null).server()))
@@ -98,7 +98,7 @@ final class LoadedTlsContextsTest {
     }
 
     @Test
-    void challengeOfAcme_opensNoWayPastVerification() throws Exception {
+    void acmeChallenge_doesNotBypassClientVerification() throws Exception {
         Bind bind = bind(List.of(file("site-pkcs1.pem")), false, file("ca.pem"));
         TlsClient authority =
                 new TlsClient(
@@ -120,14 +120,14 @@ final class LoadedTlsContextsTest {
                         Integer.MAX_VALUE);
         LoadedTlsContexts contexts =
                 LoadedTlsContexts.load(List.of(bind), List.of(target(authority)));
-        Issued proof = Issued.root("proof");
+        TestCertificate proof = TestCertificate.root("proof");
         contexts.challenges().add("new.test", proof.certificate(), proof.key());
         SslHandler near =
                 contexts.connectingTo(authority, ByteBufAllocator.DEFAULT, "server", "new.test");
         EmbeddedChannel clientEnd = new EmbeddedChannel(near);
         EmbeddedChannel serverEnd = new EmbeddedChannel(contexts.acceptedOn(bind));
-        shuttle(clientEnd, serverEnd);
-        shuttle(serverEnd, clientEnd);
+        transfer(clientEnd, serverEnd);
+        transfer(serverEnd, clientEnd);
         assertThat(near.engine().getSession().getPeerPrincipal().getName()).isEqualTo("CN=proof");
 
         // The request arrives in the same packet as the end of the handshake.
@@ -157,7 +157,7 @@ final class LoadedTlsContextsTest {
     }
 
     @Test
-    void load_fileWithoutKey_saysSo() {
+    void load_fileWithoutKey_reportsTheMissingKey() {
         assertThatThrownBy(
                         () ->
                                 LoadedTlsContexts.load(
@@ -248,7 +248,7 @@ final class LoadedTlsContextsTest {
         return client(true, file(authority));
     }
 
-    private static TlsClient showing(String certificate) {
+    private static TlsClient presenting(String certificate) {
         return new TlsClient(
                 true,
                 file("ca.pem"),
@@ -268,7 +268,7 @@ final class LoadedTlsContextsTest {
                 Integer.MAX_VALUE);
     }
 
-    private static TlsClient careless() {
+    private static TlsClient unverified() {
         return client(false, null);
     }
 
@@ -360,13 +360,13 @@ final class LoadedTlsContextsTest {
     static LoadedTlsContexts contexts(Path certificates) throws TlsLoadException {
         return LoadedTlsContexts.load(
                 List.of(bind(List.of(certificates.toString()), false)),
-                List.of(target(careless())));
+                List.of(target(unverified())));
     }
 
     /** Returns the name in the certificate presented to a client. */
-    static String shownBy(LoadedTlsContexts contexts, String serverName) throws Exception {
+    static String presentedName(LoadedTlsContexts contexts, String serverName) throws Exception {
         Bind bind = contexts.binds().getFirst();
-        return "CN=" + subject(handshakes(contexts, bind, target(careless()), serverName).client());
+        return "CN=" + subject(handshakes(contexts, bind, target(unverified()), serverName).client());
     }
 
     private static String file(String name) {
@@ -411,20 +411,20 @@ final class LoadedTlsContextsTest {
         EmbeddedChannel serverEnd = new EmbeddedChannel(contexts.acceptedOn(bind));
         try {
             for (int round = 0; round < ROUNDS && !near.handshakeFuture().isDone(); round++) {
-                shuttle(clientEnd, serverEnd);
-                shuttle(serverEnd, clientEnd);
+                transfer(clientEnd, serverEnd);
+                transfer(serverEnd, clientEnd);
             }
             if (!near.handshakeFuture().isSuccess()) {
                 throw new java.io.IOException("handshake failed", near.handshakeFuture().cause());
             }
-            shuttle(clientEnd, serverEnd);
+            transfer(clientEnd, serverEnd);
             return new Facts(client, Objects.requireNonNull(TlsSessionFacts.of(serverEnd)));
         } catch (io.netty.handler.codec.DecoderException e) {
             throw new java.io.IOException("handshake failed", e);
         }
     }
 
-    private static void shuttle(EmbeddedChannel from, EmbeddedChannel to) {
+    private static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
         from.runPendingTasks();
         Object message = from.readOutbound();
         while (message != null) {

@@ -39,7 +39,7 @@ class AcceptorTest {
         "EPOLL, tune.maxaccept -1, 1",
         "NIO, '', 20"
     })
-    void accept_twentyThatWait_takesAsManyInARoundAsAllowed(
+    void accept_twentyPending_takesTheAllowedNumberPerRound(
             Transport transport, String global, int roundCount) throws Exception {
         loops = Loops.start(transport, 1);
         Listener listener = listen(global);
@@ -48,7 +48,7 @@ class AcceptorTest {
                 client.connect(listener.localAddress());
             }
         }
-        listener.begin();
+        listener.startAccepting();
         List<Long> seen = new ArrayList<>();
         while (seen.size() < 20) {
             seen.add(rounds.take());

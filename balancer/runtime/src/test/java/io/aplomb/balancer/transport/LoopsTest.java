@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class LoopsTest {
-    private static final long PATIENCE_MS = 3_000;
+    private static final long TIMEOUT_MS = 3_000;
 
     private final Loops loops = Loops.start(Transport.best(), 2);
     private final CountDownLatch release = new CountDownLatch(1);
@@ -22,12 +22,12 @@ class LoopsTest {
     }
 
     @Test
-    void answering_countsAllThatGetToATask() {
-        assertThat(loops.answering(PATIENCE_MS)).isEqualTo(2);
+    void countResponsive_healthyLoops_countsAll() {
+        assertThat(loops.countResponsive(TIMEOUT_MS)).isEqualTo(2);
     }
 
     @Test
-    void answering_leavesOutALoopThatHangs() {
+    void countResponsive_hungLoop_isNotCounted() {
         loops.all()
                 .getFirst()
                 .execute(
@@ -38,6 +38,6 @@ class LoopsTest {
                                 Thread.currentThread().interrupt();
                             }
                         });
-        assertThat(loops.answering(PATIENCE_MS)).isEqualTo(1);
+        assertThat(loops.countResponsive(TIMEOUT_MS)).isEqualTo(1);
     }
 }

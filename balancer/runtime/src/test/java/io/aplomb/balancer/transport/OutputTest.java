@@ -31,7 +31,7 @@ class OutputTest {
     private final Loops loops = Loops.start(Transport.best(), 1);
     private final Loop loop = loops.all().getFirst();
     private final ScriptedServer server = ScriptedServer.listening();
-    private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> error = new CompletableFuture<>();
     private final Output output = connect();
     private final Wire peer = server.accept();
 
@@ -48,7 +48,7 @@ class OutputTest {
                         new ChannelInboundHandlerAdapter() {
                             @Override
                             public void exceptionCaught(ChannelHandlerContext ctx, Throwable why) {
-                                fault.complete(why);
+                                error.complete(why);
                             }
                         });
         loop.executor().register(channel).syncUninterruptibly();
@@ -136,7 +136,7 @@ class OutputTest {
     }
 
     @Test
-    void write_toAPeerThatHasReset_tellsTheHandlerAndReleases() throws Exception {
+    void write_toAPeerThatHasReset_notifiesTheHandlerAndReleases() throws Exception {
         CompletableFuture<ByteBuf> written = new CompletableFuture<>();
         inOneRound(
                 () -> {
@@ -145,32 +145,32 @@ class OutputTest {
                     loop.afterRound(() -> written.complete(bytes));
                 });
         assertThat(written.join().refCnt()).isZero();
-        assertThat(fault.get(30, SECONDS)).isInstanceOf(IOException.class);
+        assertThat(error.get(30, SECONDS)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void write_ofABufferThatABugHasReleased_tellsTheHandler() throws Exception {
+    void write_ofAReleasedBuffer_notifiesTheHandler() throws Exception {
         inOneRound(() -> write("gone").release());
-        assertThat(fault.get(30, SECONDS)).hasCauseInstanceOf(IllegalReferenceCountException.class);
+        assertThat(error.get(30, SECONDS)).hasCauseInstanceOf(IllegalReferenceCountException.class);
         inOneRound(() -> {});
     }
 
     @Test
-    void read_withoutMemoryForABuffer_tellsTheHandler() throws Exception {
+    void read_withoutMemoryForABuffer_notifiesTheHandler() throws Exception {
         inOneRound(() -> output.channel().config().setAllocator(new Exhausted()));
         peer.send("?");
-        assertThat(fault.get(30, SECONDS)).isInstanceOf(OutOfMemoryError.class);
+        assertThat(error.get(30, SECONDS)).isInstanceOf(OutOfMemoryError.class);
         inOneRound(() -> {});
     }
 
     private static final class Exhausted extends AbstractByteBufAllocator {
         @Override
-        protected ByteBuf newHeapBuffer(int bytes, int mostBytes) {
+        protected ByteBuf newHeapBuffer(int bytes, int maxBytes) {
             throw new OutOfMemoryError();
         }
 
         @Override
-        protected ByteBuf newDirectBuffer(int bytes, int mostBytes) {
+        protected ByteBuf newDirectBuffer(int bytes, int maxBytes) {
             throw new OutOfMemoryError();
         }
 

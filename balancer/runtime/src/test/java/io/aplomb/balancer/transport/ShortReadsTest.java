@@ -34,7 +34,7 @@ class ShortReadsTest {
     private final Wire server = origin.accept();
 
     @BeforeEach
-    void chat() {
+    void exchangeSmallMessages() {
         for (int i = 0; i < 40; i++) {
             client.send("?");
             server.expect("?").send("!");
@@ -90,13 +90,13 @@ class ShortReadsTest {
     }
 
     @Test
-    void read_withTheEndBehind_passesBothOn() throws IOException {
+    void read_followedByEndOfInput_forwardsBoth() throws IOException {
         whileTheLoopIsBusy(() -> client.send("bye").finishSending());
         assertThat(server.readToEnd()).isEqualTo("bye");
     }
 
     @Test
-    void read_ofAReset_isNoOrderlyEnd() {
+    void read_ofAReset_isNotANormalEnd() {
         server.reset();
         assertThat(proxy.nextLog()).contains("SD");
     }

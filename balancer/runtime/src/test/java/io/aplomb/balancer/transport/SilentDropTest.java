@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.FrontendRuntime;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SilentDropTest {
     private static final int CAP_NET_ADMIN = 12;
 
-    private static boolean maySilence() throws IOException {
+    private static boolean hasNetAdmin() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("CapEff:"))
                 .anyMatch(
@@ -36,7 +36,7 @@ class SilentDropTest {
                 "mode tcp\ntcp-request content",
                 "http-request"
             })
-    void client_dropped_hearsNothing_orOnLoopbackWithoutTheCapabilityAReset(String rule)
+    void client_dropped_receivesNothing_orAResetOnLoopbackWithoutTheCapability(String rule)
             throws Exception {
         try (RunningProxy proxy =
                         RunningProxy.start(
@@ -46,19 +46,19 @@ class SilentDropTest {
                 client.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
             }
             FrontendRuntime frontend = proxy.frontend("f");
-            Patience.await(
+            Polling.await(
                     "the drop",
                     () ->
                             frontend.counters().sum(Counter.CONNECTIONS) == 1
                                     && frontend.openConnections().current() == 0,
                     () -> "");
-            if (maySilence()) {
+            if (hasNetAdmin()) {
                 client.socket().setSoTimeout(100);
                 assertThatThrownBy(() -> client.read(1))
                         .hasCauseInstanceOf(SocketTimeoutException.class);
                 assertThatThrownBy(
                                 () ->
-                                        Patience.await(
+                                        Polling.await(
                                                 "sending fails",
                                                 () -> client.send("x").socket().isClosed(),
                                                 () -> ""))

@@ -83,7 +83,7 @@ class SocketOptionsTest {
     }
 
     /** Returns the server's end of a request that has arrived. */
-    private Wire asked(Wire client) {
+    private Wire acceptRequest(Wire client) {
         client.send(GET);
         Wire server = origin.accept();
         server.readHead();
@@ -91,7 +91,7 @@ class SocketOptionsTest {
     }
 
     /** Returns TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT and the buffer sizes, which Linux doubles. */
-    private static List<Integer> figures(Socket socket) throws IOException {
+    private static List<Integer> optionValues(Socket socket) throws IOException {
         return List.of(
                 socket.getIntOpt(IPPROTO_TCP, 4),
                 socket.getIntOpt(IPPROTO_TCP, 5),
@@ -102,7 +102,7 @@ class SocketOptionsTest {
     }
 
     @Test
-    void connections_ofBothSides_haveTheirOwnFigures() throws IOException {
+    void connections_ofBothSides_haveTheirOwnOptionValues() throws IOException {
         String global =
                 "tune.rcvbuf.client 11000;tune.sndbuf.client 12000;"
                         + "tune.rcvbuf.server 21000;tune.sndbuf.server 22000";
@@ -112,9 +112,9 @@ class SocketOptionsTest {
         try (RunningProxy proxy =
                         RunningProxy.start(config(global, "tcp-ut 31s", "tcp-ut 32s", section));
                 Wire client = proxy.connect("f")) {
-            assertThat(figures(otherEnd(asked(client))))
+            assertThat(optionValues(otherEnd(acceptRequest(client))))
                     .containsExactly(120, 21, 4, 32_000, 21_000, 22_000);
-            assertThat(figures(otherEnd(client)))
+            assertThat(optionValues(otherEnd(client)))
                     .containsExactly(60, 11, 3, 31_000, 11_000, 12_000);
         }
     }
@@ -130,7 +130,7 @@ class SocketOptionsTest {
             throws IOException {
         try (RunningProxy proxy = RunningProxy.start(config("", "", "", option));
                 Wire client = proxy.connect("f")) {
-            Socket toServer = otherEnd(asked(client));
+            Socket toServer = otherEnd(acceptRequest(client));
             assertThat(toServer.isKeepAlive()).isEqualTo(probesServer);
             assertThat(otherEnd(client).isKeepAlive()).isEqualTo(probesClient);
             assertThat(List.of(toServer.getSoLinger(), otherEnd(client).getSoLinger()))
@@ -152,7 +152,7 @@ class SocketOptionsTest {
             throws IOException {
         try (RunningProxy proxy = RunningProxy.start(config("noreuseport", bind, "", section));
                 Wire client = proxy.connect("f")) {
-            asked(client);
+            acceptRequest(client);
             assertThat(listening(proxy)).hasSize(1);
             Socket listener = listening(proxy).getFirst();
             assertThat(listener.isReusePort()).isFalse();
@@ -162,11 +162,11 @@ class SocketOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"interface absent0, No such device", "namespace aplomb-absent, aplomb-absent"})
-    void listener_optionRefused_isABindFailure(String bind, String words) {
+    void listener_optionRefused_isABindFailure(String bind, String tokens) {
         assertThatThrownBy(() -> RunningProxy.start(config("", bind, "", "")))
                 .cause()
                 .isInstanceOf(BindFailure.class)
-                .hasMessageContaining(words);
+                .hasMessageContaining(tokens);
     }
 
     @Test
@@ -175,7 +175,7 @@ class SocketOptionsTest {
                         RunningProxy.start(
                                 config("", "mss -20", "source 127.0.0.7 interface lo tfo", ""));
                 Wire client = proxy.connect("f")) {
-            Wire server = asked(client);
+            Wire server = acceptRequest(client);
             assertThat(server.socket().getInetAddress().getHostAddress()).isEqualTo("127.0.0.7");
             assertThat(otherEnd(server).getIntOpt(SOL_SOCKET, 62))
                     .as("SO_BINDTOIFINDEX")
@@ -189,7 +189,7 @@ class SocketOptionsTest {
     }
 
     @Test
-    void cpuMap_givenThenTakenAway_bindsThenFreesTheLoop() throws Exception {
+    void cpuMap_setThenRemoved_pinsThenUnpinsTheLoop() throws Exception {
         Set<Integer> all = Affinity.get();
         int one = Collections.max(all);
         Loops loops = Loops.start(Transport.best(), 2);

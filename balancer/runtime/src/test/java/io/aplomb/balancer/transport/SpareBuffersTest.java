@@ -26,7 +26,7 @@ class SpareBuffersTest {
     }
 
     @Test
-    void aReleasedBufferComesBackEmpty() {
+    void buffer_released_isReusedEmpty() {
         ByteBuf first = spares.forRead(allocator, 64).writeInt(1);
         first.release();
 
@@ -38,7 +38,7 @@ class SpareBuffersTest {
     }
 
     @Test
-    void whatIsKeptAfterALongRoundIsBounded() {
+    void retainedMemory_afterALongRound_isBounded() {
         for (int i = 0; i < 2 * SpareBuffers.MAX_SMALL; i++) {
             spares.forWrite(allocator, 10).release();
         }
@@ -47,13 +47,13 @@ class SpareBuffersTest {
     }
 
     @Test
-    void bytesThatASlowPeerHasNotTakenAreNeverOverwritten() {
+    void bytes_unsentToASlowPeer_areNeverOverwritten() {
         Random random = new Random(1);
-        Deque<ByteBuf> untaken = new ArrayDeque<>();
+        Deque<ByteBuf> unsent = new ArrayDeque<>();
         int taken = 0;
         for (int number = 0; number < 10_000; number++) {
             if (random.nextInt(3) == 0) {
-                spares.beginRound();
+                spares.startRound();
             }
             int bytes = random.nextInt(8) == 0 ? 4096 : 64;
             ByteBuf lent =
@@ -61,14 +61,14 @@ class SpareBuffersTest {
                             ? spares.forRead(allocator, bytes)
                             : spares.forWrite(allocator, bytes);
             assertThat(lent.writableBytes()).isGreaterThanOrEqualTo(bytes);
-            untaken.add(lent.writeInt(number).retainedSlice());
+            unsent.add(lent.writeInt(number).retainedSlice());
             lent.release();
-            while (untaken.size() > random.nextInt(8)) {
-                ByteBuf oldest = untaken.remove();
+            while (unsent.size() > random.nextInt(8)) {
+                ByteBuf oldest = unsent.remove();
                 assertThat(oldest.readInt()).isEqualTo(taken++);
                 oldest.release();
             }
         }
-        untaken.forEach(ByteBuf::release);
+        unsent.forEach(ByteBuf::release);
     }
 }

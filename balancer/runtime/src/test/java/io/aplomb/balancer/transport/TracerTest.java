@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class TracerTest {
 
     @Test
-    void input_isHandedOnWhole_inPiecesThatAreLogged() {
+    void input_isForwardedCompletely_inLoggedPieces() {
         List<String> lines = new ArrayList<>();
         EmbeddedChannel channel =
                 new EmbeddedChannel(
@@ -38,7 +38,7 @@ class TracerTest {
     }
 
     @Test
-    void messages_cutAtRandomOnBothSides_arriveAsTheyWere() {
+    void messages_splitAtRandomOnBothSides_arriveUnchanged() {
         String body =
                 "transfer-encoding: chunked\r\n\r\n" + "5\r\nhello\r\n".repeat(50) + "0\r\n\r\n";
         try (ScriptedServer server = ScriptedServer.answering("HTTP/1.1 200 OK\r\n" + body);

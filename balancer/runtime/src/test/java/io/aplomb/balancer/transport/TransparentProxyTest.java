@@ -3,7 +3,7 @@ package io.aplomb.balancer.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.engine.RunningProxy;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.Wire;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ class TransparentProxyTest {
 
     @BeforeAll
     static void needsRoot() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
     }
 
     @BeforeEach
@@ -43,8 +43,8 @@ class TransparentProxyTest {
     private void ip(String arguments) throws Exception {
         String command = RequiredTool.path("ip") + " " + arguments.replace("%s", namespace);
         Process process = new ProcessBuilder(command.split(" ")).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     private RunningProxy proxy(String section, String server) {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class UnixSocketFileTest {
     @Test
-    void bind_withAMode_hasItBeforeAnybodyCanConnect(@TempDir Path folder) throws Exception {
+    void bind_withAMode_setsItBeforeClientsCanConnect(@TempDir Path directory) throws Exception {
         Epoll.ensureAvailability();
-        UnixSocketFile file = new UnixSocketFile(folder.resolve("s").toString());
+        UnixSocketFile file = new UnixSocketFile(directory.resolve("s").toString());
         int descriptor = file.bind(new SocketAccess(0600, -1, -1, null, null));
         try {
             assertThat(Files.getPosixFilePermissions(Path.of(file.boundPath())))

@@ -1,10 +1,10 @@
 package io.aplomb.cluster.alert;
 
-import io.aplomb.cluster.alert.Happening.AttributeChanged;
-import io.aplomb.cluster.alert.Happening.Fenced;
-import io.aplomb.cluster.alert.Happening.NodeChanged;
-import io.aplomb.cluster.alert.Happening.Operated;
-import io.aplomb.cluster.alert.Happening.Turned;
+import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
+import io.aplomb.cluster.alert.AlertEvent.Fenced;
+import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
+import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
+import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import io.aplomb.cluster.model.ExitCodes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,14 +21,14 @@ public final class EventFields {
     private EventFields() {}
 
     /** Returns the fields in a fixed order. */
-    public static Map<String, String> of(Happening what) {
+    public static Map<String, String> of(AlertEvent event) {
         Map<String, String> fields = new LinkedHashMap<>();
-        switch (what) {
+        switch (event) {
             case NodeChanged node -> {
                 fields.put("kind", "node");
                 fields.put("node", node.node());
                 fields.put("nodeid", Integer.toString(node.nodeId()));
-                fields.put("desc", node.there() ? "member" : "lost");
+                fields.put("desc", node.online() ? "member" : "lost");
             }
             case Fenced fenced -> {
                 fields.put("kind", "fencing");
@@ -37,7 +37,7 @@ public final class EventFields {
                 fields.put("task", FENCING_TASK);
                 fields.put("rc", Integer.toString(fenced.succeeded() ? 0 : FENCING_FAILED));
             }
-            case Operated operated -> {
+            case OperationFinished operated -> {
                 fields.put("kind", "resource");
                 fields.put("node", operated.node());
                 fields.put("rsc", operated.resource());
@@ -56,11 +56,11 @@ public final class EventFields {
                 fields.put("attribute_name", attribute.name());
                 fields.put("attribute_value", attribute.value());
             }
-            case Turned turned -> {
-                boolean resource = turned.kind() == Incident.Kind.RESOURCE;
+            case IncidentTransition transition -> {
+                boolean resource = transition.kind() == Incident.Kind.RESOURCE;
                 fields.put("kind", resource ? "resource" : "node");
-                fields.put(resource ? "rsc" : "node", turned.subject());
-                fields.put("desc", turned.turn().name().toLowerCase(java.util.Locale.ROOT));
+                fields.put(resource ? "rsc" : "node", transition.subject());
+                fields.put("desc", transition.outcome().name().toLowerCase(java.util.Locale.ROOT));
             }
         }
         return Collections.unmodifiableMap(fields);
@@ -68,18 +68,18 @@ public final class EventFields {
 
     private static String description(Fenced fenced) {
         String by = fenced.device().equals(Fenced.HUMAN) ? "a human" : fenced.by();
-        String came =
+        String result =
                 fenced.succeeded()
                         ? "OK"
                         : fenced.detail().isEmpty() ? "Error" : "Error (" + fenced.detail() + ')';
         return "Operation %s of %s by %s for aplomb@%s: %s"
-                .formatted(fenced.action(), fenced.target(), by, fenced.by(), came);
+                .formatted(fenced.action(), fenced.target(), by, fenced.by(), result);
     }
 
     /** Returns Pacemaker's description of an operation's result. */
-    static String outcome(Operated operated) {
+    static String outcome(OperationFinished operated) {
         return switch (operated.status()) {
-            case 0 -> ExitCodes.meaning(operated.rc());
+            case 0 -> ExitCodes.describe(operated.rc());
             case 1 -> "Cancelled";
             case 2 -> "Timed Out";
             case 3 -> "NOT SUPPORTED";

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.alert;
 
-import io.aplomb.cluster.alert.Happening.Ran;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,7 +12,7 @@ public record Incident(
         String subject,
         String operation,
         long sinceMs,
-        List<Ran> missing,
+        List<ActiveResource> missing,
         boolean nodeIsBack) {
 
     /** The kind of root cause. */
@@ -34,36 +34,36 @@ public record Incident(
         return new Incident(id, kind, subject, "", sinceMs, List.of(), false);
     }
 
-    boolean isAbout(Kind what, String whom) {
-        return kind == what && subject.equals(whom);
+    boolean isAbout(Kind value, String name) {
+        return kind == value && subject.equals(name);
     }
 
     boolean misses(String resource) {
-        return missing.stream().anyMatch(ran -> ran.resource().equals(resource));
+        return missing.stream().anyMatch(active -> active.resource().equals(resource));
     }
 
     /** Returns whether no resource is missing; the node may still be away. */
-    boolean isServed() {
+    boolean hasNoMissingResources() {
         return missing.isEmpty();
     }
 
-    Incident missing(Iterable<Ran> more) {
-        List<Ran> all = new ArrayList<>(missing);
-        for (Ran ran : more) {
-            if (!all.contains(ran)) {
-                all.add(ran);
+    Incident missing(Iterable<ActiveResource> more) {
+        List<ActiveResource> all = new ArrayList<>(missing);
+        for (ActiveResource active : more) {
+            if (!all.contains(active)) {
+                all.add(active);
             }
         }
         return new Incident(id, kind, subject, operation, sinceMs, all, nodeIsBack);
     }
 
-    Incident without(Predicate<Ran> found) {
-        List<Ran> left = missing.stream().filter(found.negate()).toList();
+    Incident without(Predicate<ActiveResource> found) {
+        List<ActiveResource> left = missing.stream().filter(found.negate()).toList();
         return new Incident(id, kind, subject, operation, sinceMs, left, nodeIsBack);
     }
 
-    Incident failedAt(String what) {
-        return new Incident(id, kind, subject, what, sinceMs, missing, nodeIsBack);
+    Incident failedAt(String value) {
+        return new Incident(id, kind, subject, value, sinceMs, missing, nodeIsBack);
     }
 
     Incident withNodeBack(boolean back) {

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.alert;
 
-import io.aplomb.cluster.model.AlertWays;
+import io.aplomb.cluster.model.AlertTransports;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +13,7 @@ public record Recipient(
         String path,
         String value,
         Map<String, String> options,
-        Selection selection,
+        AlertFilter selection,
         long timeoutMs,
         String timestampFormat,
         boolean byCause) {
@@ -23,23 +23,23 @@ public record Recipient(
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }
 
-    /** Creates a recipient for an Aplomb component outside the cluster, which does its own filtering. @param way one of {@link AlertWays#names} */
+    /** Creates a recipient for an Aplomb component outside the cluster, which does its own filtering. @param transport one of {@link AlertTransports#names} */
     public static Recipient direct(
-            String way, String value, Map<String, String> options, long timeoutMs) {
+            String transport, String value, Map<String, String> options, long timeoutMs) {
         return new Recipient(
                 value,
-                AlertWays.PREFIX + way,
+                AlertTransports.PREFIX + transport,
                 value,
                 options,
-                new Selection(Set.of(Selection.Sort.values()), Set.of()),
+                new AlertFilter(Set.of(AlertFilter.Category.values()), Set.of()),
                 timeoutMs,
                 "%H:%M:%S",
                 false);
     }
 
     /** Returns the name of the built-in transport, or empty for a script. */
-    public Optional<String> way() {
-        return AlertWays.of(path);
+    public Optional<String> transport() {
+        return AlertTransports.of(path);
     }
 
     /** Returns an option's value, or empty if it is unset or blank. */

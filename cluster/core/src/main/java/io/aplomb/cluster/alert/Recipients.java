@@ -1,7 +1,7 @@
 package io.aplomb.cluster.alert;
 
 import io.aplomb.base.time.Intervals;
-import io.aplomb.cluster.model.AlertWays;
+import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.cluster.rules.RuleInput;
@@ -70,10 +70,10 @@ public final class Recipients {
                         path,
                         recipient == null ? "" : recipient.attribute("value", ""),
                         values("instance_attributes", alert, recipient, now),
-                        Selection.of(alert),
+                        AlertFilter.of(alert),
                         timeout > 0 ? timeout : TIMEOUT_MS,
                         format.isEmpty() ? TIMESTAMP : format,
-                        isTrue(meta.get("group-by-cause"), AlertWays.of(path).isPresent())));
+                        isTrue(meta.get("group-by-cause"), AlertTransports.of(path).isPresent())));
     }
 
     private static Map<String, String> values(

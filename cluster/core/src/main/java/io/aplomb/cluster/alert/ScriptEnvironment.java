@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 public final class ScriptEnvironment {
     private static final String PREFIX = "CRM_alert_";
     private static final String OLD_PREFIX = "CRM_notify_";
-    private static final String OURS = "APLOMB_alert_";
+    private static final String APLOMB_PREFIX = "APLOMB_alert_";
 
     private ScriptEnvironment() {}
 
     /** Returns all variables for one run of a script, including the instance attributes. @param version Aplomb's version @param text the human-readable text of the message @param zone the time zone for timestamps */
     public static Map<String, String> of(
-            Message message, Recipient recipient, String version, String text, ZoneId zone) {
+            AlertMessage message, Recipient recipient, String version, String text, ZoneId zone) {
         Map<String, String> environment = new LinkedHashMap<>(recipient.options());
-        News head = message.head();
-        Map<String, String> fields = new LinkedHashMap<>(EventFields.of(head.what()));
+        AlertRecord head = message.mainRecord();
+        Map<String, String> fields = new LinkedHashMap<>(EventFields.of(head.event()));
         fields.put("version", version);
         fields.put("recipient", recipient.value());
         fields.put("node_sequence", Long.toString(head.number()));
@@ -34,9 +34,9 @@ public final class ScriptEnvironment {
                     environment.put(PREFIX + name, value);
                     environment.put(OLD_PREFIX + name, value);
                 });
-        environment.put(OURS + "status", message.status().word());
-        environment.put(OURS + "incident", Long.toString(message.incident()));
-        environment.put(OURS + "text", text);
+        environment.put(APLOMB_PREFIX + "status", message.status().label());
+        environment.put(APLOMB_PREFIX + "incident", Long.toString(message.incident()));
+        environment.put(APLOMB_PREFIX + "text", text);
         return Collections.unmodifiableMap(environment);
     }
 }

@@ -221,8 +221,8 @@ final class CibChecks {
                 nearest(id, known));
     }
 
-    private static @Nullable String nearest(String word, Collection<String> known) {
-        return Suggestions.nearest(word, known)
+    private static @Nullable String nearest(String name, Collection<String> known) {
+        return Suggestions.nearest(name, known)
                 .map(found -> "did you mean '" + found + "'?")
                 .orElse(null);
     }

@@ -9,9 +9,9 @@ public final class CibReader {
 
     private CibReader() {}
 
-    /** Parses, validates and upgrades a CIB ({@link Upgrade#toCurrent}). Returns empty on error. @param file the file name for diagnostics */
+    /** Parses, validates and upgrades a CIB ({@link CibUpgrade#toCurrent}). Returns empty on error. @param file the file name for diagnostics */
     public static Optional<Element> read(String text, String file, Diagnostics diagnostics) {
-        return readAsWritten(text, file, diagnostics).map(Upgrade::toCurrent);
+        return readAsWritten(text, file, diagnostics).map(CibUpgrade::toCurrent);
     }
 
     /** Parses and validates a CIB without upgrading it. Returns empty on error. */
@@ -21,7 +21,7 @@ public final class CibReader {
         if (tree.isEmpty()) {
             return Optional.empty();
         }
-        boolean sound = new CibChecks(tree.get(), diagnostics).check();
-        return sound ? Optional.of(tree.get().root()) : Optional.empty();
+        boolean valid = new CibChecks(tree.get(), diagnostics).check();
+        return valid ? Optional.of(tree.get().root()) : Optional.empty();
     }
 }

@@ -26,9 +26,9 @@ record Renaming(
                     dropped("default_migration_threshold"),
                     moved("default-resource-stickiness", "resource-stickiness", "rsc_defaults"),
                     moved("default_resource_stickiness", "resource-stickiness", "rsc_defaults"),
-                    fragile("default-resource-failure-stickiness", "rsc_defaults"),
+                    failureStickiness("default-resource-failure-stickiness", "rsc_defaults"),
                     dropped("default-resource-failure-stickiness"),
-                    fragile("default_resource_failure_stickiness", "rsc_defaults"),
+                    failureStickiness("default_resource_failure_stickiness", "rsc_defaults"),
                     dropped("default_resource_failure_stickiness"),
                     renamed("election_timeout", "election-timeout"),
                     dropped("expected-quorum-votes"),
@@ -64,9 +64,9 @@ record Renaming(
                     disabled("isolation-host"),
                     disabled("isolation-instance"),
                     disabled("isolation-wrapper"),
-                    fragile("resource-failure-stickiness", ""),
+                    failureStickiness("resource-failure-stickiness", ""),
                     dropped("resource-failure-stickiness"),
-                    fragile("resource_failure_stickiness", ""),
+                    failureStickiness("resource_failure_stickiness", ""),
                     dropped("resource_failure_stickiness"));
 
     /** Entries for a clone's {@code meta_attributes}. The old names remain valid in every version. */
@@ -111,7 +111,7 @@ record Renaming(
     }
 
     /** Converts a failure stickiness of -INFINITY to a migration threshold of 1. */
-    private static Renaming fragile(String from, String section) {
+    private static Renaming failureStickiness(String from, String section) {
         return new Renaming(from, List.of("-INFINITY"), "migration-threshold", section, "1");
     }
 

@@ -33,13 +33,13 @@ final class XmlTree {
     /** Each element takes a few hundred bytes of memory. */
     static final int MAX_ELEMENTS = 1_000_000;
 
-    private static final class Open {
+    private static final class OpenElement {
         final String name;
         final Map<String, String> attributes = new LinkedHashMap<>();
         final List<Element> children = new ArrayList<>();
         final int start;
 
-        Open(String name, int start) {
+        OpenElement(String name, int start) {
             this.name = name;
             this.start = start;
         }
@@ -48,8 +48,8 @@ final class XmlTree {
     private final String text;
     private final String file;
     private final Diagnostics diagnostics;
-    private final Lines lines;
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final LineIndex lines;
+    private final Deque<OpenElement> open = new ArrayDeque<>();
     private final IdentityHashMap<Element, Integer> starts = new IdentityHashMap<>();
     private @Nullable Element root;
 
@@ -58,7 +58,7 @@ final class XmlTree {
         this.text = text.replace("\r\n", "\n").replace('\r', '\n');
         this.file = file;
         this.diagnostics = diagnostics;
-        this.lines = new Lines(this.text);
+        this.lines = new LineIndex(this.text);
     }
 
     /** Parses a text. On failure, reports diagnostics and returns empty. */
@@ -143,7 +143,7 @@ final class XmlTree {
         while (reader.hasNext()) {
             switch (reader.next()) {
                 case XMLStreamConstants.START_ELEMENT -> {
-                    Open element = start(reader);
+                    OpenElement element = start(reader);
                     elements++;
                     if (open.size() >= MAX_DEPTH || elements > MAX_ELEMENTS) {
                         return refuse(
@@ -165,7 +165,7 @@ final class XmlTree {
                 }
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> {
                     if (!reader.isWhiteSpace() && !open.isEmpty()) {
-                        Open within = open.element();
+                        OpenElement within = open.element();
                         diagnostics.warning(
                                 lines.position(file, within.start + 1),
                                 within.name.length(),
@@ -183,17 +183,17 @@ final class XmlTree {
         return false;
     }
 
-    private Open start(XMLStreamReader reader) {
+    private OpenElement start(XMLStreamReader reader) {
         // The reader is positioned after the tag, which cannot contain another '<'.
         int start = Math.max(0, text.lastIndexOf('<', lines.offset(reader.getLocation()) - 1));
-        Open element = new Open(reader.getLocalName(), start);
+        OpenElement element = new OpenElement(reader.getLocalName(), start);
         for (int i = 0; i < reader.getAttributeCount(); i++) {
             element.attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
         }
         return element;
     }
 
-    private void end(Open closed) {
+    private void end(OpenElement closed) {
         int line = lines.position(file, closed.start).line();
         Element element = new Element(closed.name, closed.attributes, closed.children, line);
         starts.put(element, closed.start);

@@ -14,13 +14,13 @@ final class Cibs {
 
     private static final String VERSION = "dc-version";
     private static final String INFRASTRUCTURE = "cluster-infrastructure";
-    private static final String OURS = "aplomb";
+    private static final String APLOMB = "aplomb";
 
     private Cibs() {}
 
     /** Returns the CIB with the properties that the leader sets, as Pacemaker's DC does. */
-    static Element lookedAfterHere(Element cib) {
-        return withProperty(withProperty(cib, VERSION, OURS), INFRASTRUCTURE, OURS);
+    static Element withLeaderProperties(Element cib) {
+        return withProperty(withProperty(cib, VERSION, APLOMB), INFRASTRUCTURE, APLOMB);
     }
 
     /** Returns the CIB of a new cluster, as pcs creates it. */
@@ -28,8 +28,8 @@ final class Cibs {
         Element properties =
                 element("cluster_property_set", "id", PROPERTIES)
                         .withChild(property("have-watchdog", "false"))
-                        .withChild(property(VERSION, OURS))
-                        .withChild(property(INFRASTRUCTURE, OURS))
+                        .withChild(property(VERSION, APLOMB))
+                        .withChild(property(INFRASTRUCTURE, APLOMB))
                         .withChild(property("cluster-name", membership.cluster()));
         Element configuration =
                 element("configuration")
@@ -83,12 +83,12 @@ final class Cibs {
     }
 
     /** Increments {@code num_updates}, for a status update. */
-    static Element counted(Element cib) {
+    static Element withNextUpdate(Element cib) {
         return cib.with("num_updates", Long.toString(number(cib.attribute("num_updates")) + 1));
     }
 
     /** Increments {@code epoch} and resets {@code num_updates}, for a configuration change. */
-    static Element advanced(Element cib) {
+    static Element withNextEpoch(Element cib) {
         return cib.with("epoch", Long.toString(number(cib.attribute("epoch")) + 1))
                 .with("num_updates", "0");
     }

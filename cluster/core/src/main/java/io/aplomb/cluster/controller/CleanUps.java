@@ -27,8 +27,8 @@ final class CleanUps {
         Predicate<String> forgotten =
                 name ->
                         wanted.test(name)
-                                && (clean.historyToo() || Histories.hasFailure(node, name));
-        Element without = Histories.forgotten(node, forgotten);
+                                && (clean.includeHistory() || Histories.hasFailure(node, name));
+        Element without = Histories.withoutResources(node, forgotten);
         return Histories.withoutFailures(without, wanted, clean.operation());
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.controller;
 
-import io.aplomb.cluster.alert.Bulletin;
+import io.aplomb.cluster.alert.AlertLog;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Collections;
@@ -14,18 +14,18 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on every node. @param cib the cluster information base: the configuration, and the status that the scheduler reads @param membership the cluster members @param sessions the node sessions, by node name @param pending the operation requests without a result, in dispatch order @param history the configuration versions, oldest first @param fencings the fencing history, oldest first @param documents the configuration files of other components, by name @param leader the leader's name; empty before the first election @param term the term in which it became leader @param bulletin the undelivered alerts @param departed the certificate ids of former members */
+/** Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on every node. @param cib the cluster information base: the configuration, and the status that the scheduler reads @param membership the cluster members @param sessions the node sessions, by node name @param pending the operation requests without a result, in dispatch order @param history the configuration versions, oldest first @param fencings the fencing history, oldest first @param documents the configuration files of other components, by name @param leader the leader's name; empty before the first election @param term the term in which it became leader @param alertLog the undelivered alerts @param departed the certificate ids of former members */
 public record ClusterState(
         Element cib,
         Membership membership,
         Map<String, NodeSession> sessions,
-        List<PendingOrder> pending,
+        List<PendingRequest> pending,
         List<ConfigurationVersion> history,
         List<FencingRecord> fencings,
         Map<String, StoredDocument> documents,
         String leader,
         long term,
-        Bulletin bulletin,
+        AlertLog alertLog,
         Set<String> departed) {
 
     /** Number of configuration versions kept. */
@@ -56,7 +56,7 @@ public record ClusterState(
                 Map.of(),
                 "",
                 0,
-                Bulletin.EMPTY,
+                AlertLog.EMPTY,
                 Set.of());
     }
 
@@ -97,13 +97,13 @@ public record ClusterState(
         private Element cib;
         private Membership membership;
         private Map<String, NodeSession> sessions;
-        private List<PendingOrder> pending;
+        private List<PendingRequest> pending;
         private List<ConfigurationVersion> history;
         private List<FencingRecord> fencings;
         private Map<String, StoredDocument> documents;
         private String leader;
         private long term;
-        private Bulletin bulletin;
+        private AlertLog alertLog;
         private Set<String> departed;
 
         Draft(ClusterState from) {
@@ -116,7 +116,7 @@ public record ClusterState(
             documents = from.documents;
             leader = from.leader;
             term = from.term;
-            bulletin = from.bulletin;
+            alertLog = from.alertLog;
             departed = from.departed;
         }
 
@@ -131,7 +131,7 @@ public record ClusterState(
                     documents,
                     leader,
                     term,
-                    bulletin,
+                    alertLog,
                     departed);
         }
     }
@@ -147,8 +147,8 @@ public record ClusterState(
         return changed(draft -> draft.cib = changed);
     }
 
-    ClusterState with(Bulletin changed) {
-        return changed(draft -> draft.bulletin = changed);
+    ClusterState with(AlertLog changed) {
+        return changed(draft -> draft.alertLog = changed);
     }
 
     /** Returns a copy with the membership replaced. Removed members are added to {@code departed}. */
@@ -167,7 +167,7 @@ public record ClusterState(
         return changed(draft -> draft.sessions = with(sessions, node, session));
     }
 
-    ClusterState withPending(List<PendingOrder> changed) {
+    ClusterState withPending(List<PendingRequest> changed) {
         return changed(draft -> draft.pending = changed);
     }
 
@@ -183,7 +183,7 @@ public record ClusterState(
         return changed(draft -> draft.documents = with(documents, document.name(), document));
     }
 
-    ClusterState ledBy(String node, long since) {
+    ClusterState withLeader(String node, long since) {
         return changed(
                 draft -> {
                     draft.leader = node;
@@ -200,6 +200,6 @@ public record ClusterState(
     /** Returns a copy with a node's status changed and {@code num_updates} incremented. */
     ClusterState withNode(String node, UnaryOperator<Element> change) {
         String id = Cibs.nodeId(cib, membership, node);
-        return with(Cibs.counted(NodeStates.changed(cib, id, node, change)));
+        return with(Cibs.withNextUpdate(NodeStates.changed(cib, id, node, change)));
     }
 }

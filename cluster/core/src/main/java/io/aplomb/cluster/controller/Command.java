@@ -19,13 +19,13 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /** Changes the members or their addresses. @param known the membership that the caller expects; the command is refused if it has changed. Null to change it unconditionally */
-    record ChangeMembership(@Nullable Membership known, Membership membership) implements Command {}
+    /** Changes the members or their addresses. @param expected the membership that the caller expects; the command is refused if it has changed. Null to change it unconditionally */
+    record ChangeMembership(@Nullable Membership expected, Membership membership) implements Command {}
 
-    /** A leader's first command in its term. The very first one also initializes the state, because nodes that join or restart later replay the log from the start while configured with a different membership. @param founders the initial members if the leader knows of no predecessor; otherwise null */
-    record TakeOffice(String node, long term, @Nullable Membership founders) implements Command {
+    /** A leader's first command in its term. The very first one also initializes the state, because nodes that join or restart later replay the log from the start while configured with a different membership. @param initialMembers the initial members if the leader knows of no predecessor; otherwise null */
+    record BecomeLeader(String node, long term, @Nullable Membership initialMembers) implements Command {
         /** Creates the command for a cluster that has had a leader before. */
-        public TakeOffice(String node, long term) {
+        public BecomeLeader(String node, long term) {
             this(node, term, null);
         }
     }
@@ -38,8 +38,8 @@ public sealed interface Command {
         }
     }
 
-    /** Revokes the session of a node that is believed lost, or reinstates it. @param barred whether voters stop granting leases to the session */
-    record BarSession(String node, long session, boolean barred) implements Command {}
+    /** Revokes the session of a node that is believed lost, or reinstates it. @param revoked whether voters stop granting leases to the session */
+    record RevokeSession(String node, long session, boolean revoked) implements Command {}
 
     /** Ends a session. @param clean whether the node is known to run no resources any more @param cause a human-readable reason */
     record NodeDown(String node, long session, boolean clean, String cause, long atMs)
@@ -49,9 +49,9 @@ public sealed interface Command {
     record RequestShutdown(String node, long atMs) implements Command {}
 
     /** Records operation requests from the leader of a term. Refused if that term has ended. */
-    record GiveOrders(long term, List<PendingOrder> orders) implements Command {
-        public GiveOrders {
-            orders = List.copyOf(orders);
+    record DispatchOperations(long term, List<PendingRequest> requests) implements Command {
+        public DispatchOperations {
+            requests = List.copyOf(requests);
         }
     }
 
@@ -65,17 +65,17 @@ public sealed interface Command {
     }
 
     /** Records that the leader has stopped waiting for an operation's result. */
-    record ExpireOrder(String node, OperationOrder order, long atMs) implements Command {}
+    record ExpireOperation(String node, OperationRequest request, long atMs) implements Command {}
 
     /** Sets a transient node attribute, or removes it if the value is null. */
     record SetAttribute(String node, String name, @Nullable String value) implements Command {}
 
-    /** Clears failures, so that the resource is probed again. @param resource null for all resources @param node null for all nodes @param operation the operation whose failures are cleared; null for all @param historyToo whether to also clear history that contains no failure */
+    /** Clears failures, so that the resource is probed again. @param resource null for all resources @param node null for all nodes @param operation the operation whose failures are cleared; null for all @param includeHistory whether to also clear history that contains no failure */
     record CleanUp(
             @Nullable String resource,
             @Nullable String node,
             @Nullable String operation,
-            boolean historyToo)
+            boolean includeHistory)
             implements Command {}
 
     /** Clears a resource's fail counts but keeps its operation history. */
@@ -103,10 +103,10 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /** Records that alerts were delivered. @param marks for each recipient, the number of the last record delivered */
-    record AlertsTold(Map<String, Long> marks) implements Command {
-        public AlertsTold {
-            marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));
+    /** Records that alerts were delivered. @param offsets for each recipient, the number of the last record delivered */
+    record AlertsDelivered(Map<String, Long> offsets) implements Command {
+        public AlertsDelivered {
+            offsets = Collections.unmodifiableMap(new LinkedHashMap<>(offsets));
         }
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommandCodec {
     private CommandCodec() {}
 
-    private static final String GIVEN = "given";
+    private static final String SUBMITTED_AT = "given";
 
     /** A log entry. @param atMs when the command was submitted, in milliseconds since the epoch; 0 if unknown */
     public record Entry(Command command, long atMs) {}
@@ -21,18 +21,18 @@ public final class CommandCodec {
 
     /** Encodes a command for the log. @param atMs the submission time, in milliseconds since the epoch */
     public static byte[] encode(Command command, long atMs) {
-        return ElementCodec.encode(tree(command).with(GIVEN, number(atMs)));
+        return ElementCodec.encode(tree(command).with(SUBMITTED_AT, number(atMs)));
     }
 
     /** Decodes a log entry. @throws IllegalArgumentException if the bytes are malformed */
-    public static Entry decodeEntry(byte[] octets) {
-        Element tree = ElementCodec.decode(octets);
-        return new Entry(command(tree), Trees.number(tree, GIVEN));
+    public static Entry decodeEntry(byte[] bytes) {
+        Element tree = ElementCodec.decode(bytes);
+        return new Entry(command(tree), Trees.number(tree, SUBMITTED_AT));
     }
 
     /** Decodes a command. @throws IllegalArgumentException if the bytes are malformed */
-    public static Command decode(byte[] octets) {
-        return command(ElementCodec.decode(octets));
+    public static Command decode(byte[] bytes) {
+        return command(ElementCodec.decode(bytes));
     }
 
     /** Encodes a reply. */
@@ -41,13 +41,13 @@ public final class CommandCodec {
                 switch (reply) {
                     case Reply.Accepted accepted ->
                             element("accepted", "version", accepted.version());
-                    case Reply.Refused refused -> element("refused", "why", refused.why());
+                    case Reply.Refused refused -> element("refused", "why", refused.reason());
                 });
     }
 
     /** Decodes a reply. @throws IllegalArgumentException if the bytes are malformed */
-    public static Reply decodeReply(byte[] octets) {
-        Element tree = ElementCodec.decode(octets);
+    public static Reply decodeReply(byte[] bytes) {
+        Element tree = ElementCodec.decode(bytes);
         return tree.is("accepted")
                 ? new Reply.Accepted(Trees.text(tree, "version"))
                 : new Reply.Refused(Trees.text(tree, "why"));
@@ -63,12 +63,12 @@ public final class CommandCodec {
                             .withChild(it.configuration());
             case Command.ChangeMembership it -> {
                 Element tree = element("members").withChild(Trees.ofMembership(it.membership()));
-                Membership known = it.known();
+                Membership known = it.expected();
                 yield known == null
                         ? tree
                         : tree.withChild(element("known").withChild(Trees.ofMembership(known)));
             }
-            case Command.TakeOffice it -> office(it);
+            case Command.BecomeLeader it -> becomeLeader(it);
             case Command.NodeUp it ->
                     element(
                                     "up",
@@ -79,8 +79,8 @@ public final class CommandCodec {
                                     "at",
                                     number(it.atMs()))
                             .withChild(Trees.ofPairs("attributes", it.attributes()));
-            case Command.BarSession it ->
-                    session("bar", it.node(), it.session()).with("barred", Trees.flag(it.barred()));
+            case Command.RevokeSession it ->
+                    session("bar", it.node(), it.session()).with("barred", Trees.flag(it.revoked()));
             case Command.NodeDown it ->
                     session("down", it.node(), it.session())
                             .with("clean", Trees.flag(it.clean()))
@@ -88,17 +88,17 @@ public final class CommandCodec {
                             .with("at", number(it.atMs()));
             case Command.RequestShutdown it ->
                     element("leave", "node", it.node(), "at", number(it.atMs()));
-            case Command.GiveOrders it ->
+            case Command.DispatchOperations it ->
                     element("orders", "term", number(it.term()))
-                            .withChildren(it.orders().stream().map(Trees::ofPending).toList());
+                            .withChildren(it.requests().stream().map(Trees::ofPending).toList());
             case Command.RecordResults it ->
                     session("results", it.node(), it.session())
                             .with("first", number(it.first()))
                             .with("at", number(it.atMs()))
                             .withChildren(it.results().stream().map(Trees::ofResult).toList());
-            case Command.ExpireOrder it ->
+            case Command.ExpireOperation it ->
                     element("expire", "node", it.node(), "at", number(it.atMs()))
-                            .withChild(Trees.ofOrder(it.order()));
+                            .withChild(Trees.ofRequest(it.request()));
             case Command.SetAttribute it ->
                     optional(
                             element("attribute", "node", it.node(), "name", it.name()),
@@ -118,14 +118,14 @@ public final class CommandCodec {
                             .with("name", it.name())
                             .with("content", it.content())
                             .with("expected", number(it.expectedVersion()));
-            case Command.AlertsTold it -> BulletinTrees.ofMarks("told", it.marks());
+            case Command.AlertsDelivered it -> AlertLogTrees.ofOffsets("told", it.offsets());
         };
     }
 
-    private static Element office(Command.TakeOffice office) {
-        Element tree = element("office", "node", office.node(), "term", number(office.term()));
-        Membership founders = office.founders();
-        return founders == null ? tree : tree.withChild(Trees.ofMembership(founders));
+    private static Element becomeLeader(Command.BecomeLeader command) {
+        Element tree = element("office", "node", command.node(), "term", number(command.term()));
+        Membership initialMembers = command.initialMembers();
+        return initialMembers == null ? tree : tree.withChild(Trees.ofMembership(initialMembers));
     }
 
     private static Element ticket(Command.SetTicket it) {
@@ -143,7 +143,7 @@ public final class CommandCodec {
     }
 
     private static Element cleanUp(Command.CleanUp it) {
-        Element tree = element("cleanup", "history", Trees.flag(it.historyToo()));
+        Element tree = element("cleanup", "history", Trees.flag(it.includeHistory()));
         tree = optional(tree, "resource", it.resource());
         tree = optional(tree, "node", it.node());
         return optional(tree, "operation", it.operation());
@@ -178,7 +178,7 @@ public final class CommandCodec {
                                     .orElse(null),
                             Trees.membership(tree.childOrEmpty("membership")));
             case "office" ->
-                    new Command.TakeOffice(
+                    new Command.BecomeLeader(
                             node,
                             Trees.number(tree, "term"),
                             tree.child("membership").map(Trees::membership).orElse(null));
@@ -189,7 +189,7 @@ public final class CommandCodec {
                             Trees.pairs(tree.childOrEmpty("attributes")),
                             atMs);
             case "bar" ->
-                    new Command.BarSession(
+                    new Command.RevokeSession(
                             node, Trees.number(tree, "session"), Trees.flag(tree, "barred"));
             case "down" ->
                     new Command.NodeDown(
@@ -200,7 +200,7 @@ public final class CommandCodec {
                             atMs);
             case "leave" -> new Command.RequestShutdown(node, atMs);
             case "orders" ->
-                    new Command.GiveOrders(
+                    new Command.DispatchOperations(
                             Trees.number(tree, "term"),
                             tree.children("pending").stream().map(Trees::pending).toList());
             case "results" ->
@@ -211,7 +211,7 @@ public final class CommandCodec {
                             tree.children("result").stream().map(Trees::result).toList(),
                             atMs);
             case "expire" ->
-                    new Command.ExpireOrder(node, Trees.order(tree.childOrEmpty("order")), atMs);
+                    new Command.ExpireOperation(node, Trees.request(tree.childOrEmpty("order")), atMs);
             default -> smallCommand(tree, node, atMs);
         };
     }
@@ -233,7 +233,7 @@ public final class CommandCodec {
                     new Command.RecordFencing(
                             Trees.fencing(tree.childOrEmpty("fencing")),
                             Long.parseLong(tree.attribute("session", "-1")));
-            case "told" -> new Command.AlertsTold(BulletinTrees.marks(tree));
+            case "told" -> new Command.AlertsDelivered(AlertLogTrees.offsets(tree));
             case "ticket" ->
                     new Command.SetTicket(
                             Trees.text(tree, "ticket"),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * State machine of one cluster node: joins and leaves, executes operation requests, reports
- * their results and, on the leader, runs {@link Office}. Maps inputs to effects and contains no
+ * their results and, on the leader, runs {@link LeaderRole}. Maps inputs to effects and contains no
  * socket, thread or clock.
  *
  * <pre>
@@ -33,13 +33,13 @@ public final class Controller {
     private static final long RETRY_NS = 100_000_000;
 
     /** Time after which an in-flight command is resubmitted even if no failure was reported. */
-    private static final long LOST_NS = 5_000_000_000L;
+    private static final long RESUBMIT_NS = 5_000_000_000L;
 
     /** Interval for resending messages that a link failure may have lost. */
-    private static final long TELL_NS = 250_000_000;
+    private static final long RESEND_INTERVAL_NS = 250_000_000;
 
     /** Number of request ids kept to detect duplicates. A request is resent within seconds, during which far fewer are dispatched. */
-    private static final int MOST_BEGUN = 10_000;
+    private static final int MAX_STARTED_IDS = 10_000;
 
     private enum Phase {
         OUT,
@@ -51,16 +51,16 @@ public final class Controller {
     private final String self;
     private final String incarnation;
     private final Map<String, String> attributes;
-    private final Office office;
-    private final Alone alone;
+    private final LeaderRole leaderRole;
+    private final QuorumLossHandler quorumLoss;
     private final Generations generations;
     private final Outbox outbox = new Outbox();
     private final Map<String, Peer> peers = new HashMap<>();
 
     /** The most recent requests started in this session, so that a duplicate is not executed again. */
-    private final SequencedSet<OperationOrder.Id> begun = new LinkedHashSet<>();
+    private final SequencedSet<OperationRequest.Id> startedIds = new LinkedHashSet<>();
 
-    private final List<PendingOrder> held = new ArrayList<>();
+    private final List<PendingRequest> awaitingLease = new ArrayList<>();
     private List<Effect> effects = new ArrayList<>();
     private @Nullable ClusterState state;
     private Phase phase = Phase.OUT;
@@ -74,10 +74,10 @@ public final class Controller {
     private long knownTerm;
 
     /** Why this node does not participate yet. Readable from any thread. */
-    private volatile String waiting = "";
+    private volatile String waitReason = "";
 
-    private long tryAgainNs = Long.MIN_VALUE;
-    private long toldNs;
+    private long retryAtNs = Long.MIN_VALUE;
+    private long lastResendNs;
 
     /** The state of the link to another node. */
     record Peer(boolean up, Input.@Nullable Loss cause, long sinceNs) {}
@@ -88,8 +88,8 @@ public final class Controller {
         this.self = self;
         this.incarnation = incarnation;
         this.attributes = Map.copyOf(attributes);
-        this.office = new Office(self, startNs);
-        this.alone = new Alone(self, startNs);
+        this.leaderRole = new LeaderRole(self, startNs);
+        this.quorumLoss = new QuorumLossHandler(self, startNs);
         this.generations = new Generations(self, startNs);
     }
 
@@ -99,13 +99,13 @@ public final class Controller {
         switch (input) {
             case Input.Applied applied -> applied(applied, now);
             case Input.Restored restored -> restored(restored.state(), now);
-            case Input.Leads leads -> leads(leads.term(), now);
-            case Input.Follows follows -> follows(follows.leader(), follows.term(), now);
+            case Input.Leads onElected -> onElected(onElected.term(), now);
+            case Input.Follows onFollower -> onFollower(onFollower.leader(), onFollower.term(), now);
             case Input.NotCommitted failed -> notCommitted(failed, now);
             case Input.PeerUp up -> {
                 peers.put(up.node(), new Peer(true, null, now.monotonicNs()));
                 generations.forget(up.node());
-                tellGeneration(up.node());
+                sendGeneration(up.node());
             }
             case Input.PeerDown down -> peerDown(down, now);
             case Input.Received received -> received(received.from(), received.message(), now);
@@ -113,27 +113,27 @@ public final class Controller {
             case Input.AllStopped _ -> allStopped = true;
             case Input.FencingFinished fencing -> fencingFinished(fencing.fencing(), now);
             case Input.Confirmed confirmed -> {
-                alone.confirmed(confirmed.node());
-                generations.isOff(confirmed.node());
+                quorumLoss.confirmed(confirmed.node());
+                generations.markOff(confirmed.node());
             }
             case Input.LeaseHeld _ -> leaseHeld(now);
-            case Input.LeaseLapsed _ -> leaseLapsed(now);
+            case Input.LeaseExpired _ -> onLeaseExpired(now);
             case Input.LeaveRequested _ -> leaving = true;
-            case Input.Tick _ -> tellAgain(now);
+            case Input.Tick _ -> resendMessages(now);
         }
-        ClusterState known = state;
-        if (known != null) {
-            live(known, now);
-            boolean waits = generations.waits(known);
-            if (!waits || !office.isTaken()) {
-                office.work(known, peers, now, effects);
+        ClusterState current = state;
+        if (current != null) {
+            runPhase(current, now);
+            boolean waits = generations.mustWait(current);
+            if (!waits || !leaderRole.isEstablished()) {
+                leaderRole.work(current, peers, now, effects);
             }
-            if (alone.work(known, leader, peers, now, effects)) {
-                generations.goesOn();
+            if (quorumLoss.work(current, leader, peers, now, effects)) {
+                generations.markContinuedAlone();
             }
-            waiting = waits ? generations.reason(known) : "";
+            waitReason = waits ? generations.reason(current) : "";
             if (waits && self.equals(leader)) {
-                generations.work(known, peers, now, effects);
+                generations.work(current, peers, now, effects);
             }
         }
         return effects;
@@ -141,7 +141,7 @@ public final class Controller {
 
     /** Returns whether work is due soon, so that the caller should send ticks more often. */
     public boolean isBusy() {
-        return office.isBusy() || phase != Phase.IN || !outbox.isEmpty() || leader == null;
+        return leaderRole.isBusy() || phase != Phase.IN || !outbox.isEmpty() || leader == null;
     }
 
     /** Returns the leader known to this node, or null if there is none. */
@@ -150,23 +150,23 @@ public final class Controller {
     }
 
     /** Returns the term in which this node is the leader, or a negative value if it is not. */
-    public long leadsTerm() {
-        return office.electedTerm();
+    public long leaderTerm() {
+        return leaderRole.electedTerm();
     }
 
     /** Returns why this node does not participate yet, or the empty string if it does. Thread-safe. */
-    public String waiting() {
-        return waiting;
+    public String waitReason() {
+        return waitReason;
     }
 
     /** Returns whether a connected node has reported the same generation as this one. */
     public boolean isOfThisGeneration(String node) {
-        return generations.hasMet(node);
+        return generations.isInSameGeneration(node);
     }
 
-    /** Returns whether this node is the leader and its {@link Command.TakeOffice} is committed. */
-    public boolean isInOffice() {
-        return office.isTaken();
+    /** Returns whether this node is the leader and its {@link Command.BecomeLeader} is committed. */
+    public boolean isEstablishedLeader() {
+        return leaderRole.isEstablished();
     }
 
     private void applied(Input.Applied applied, Now now) {
@@ -176,15 +176,15 @@ public final class Controller {
         if (applied.reply() instanceof Reply.Refused) {
             refused(applied.command());
         } else {
-            committed(applied.command(), before, applied.state(), whenGiven(applied, now));
+            committed(applied.command(), before, applied.state(), submissionTime(applied, now));
         }
-        office.applied(applied.command(), applied.reply(), applied.state(), now, effects);
+        leaderRole.applied(applied.command(), applied.reply(), applied.state(), now, effects);
     }
 
     /** Uses the submitter's wall clock for the event time, because a starting node replays old commands. */
-    private static Now whenGiven(Input.Applied applied, Now now) {
-        return applied.givenMs() > 0
-                ? new Now(now.monotonicNs(), applied.givenMs(), now.zone())
+    private static Now submissionTime(Input.Applied applied, Now now) {
+        return applied.submittedMs() > 0
+                ? new Now(now.monotonicNs(), applied.submittedMs(), now.zone())
                 : now;
     }
 
@@ -196,21 +196,21 @@ public final class Controller {
                 updateLeases(after);
                 report(ClusterEvent.Kind.NODE_UP, up.node(), "is online", now);
             }
-            case Command.BarSession bar -> {
+            case Command.RevokeSession revoke -> {
                 updateLeases(after);
-                if (bar.barred()) {
-                    tellBarred(after, bar.node());
-                    report(ClusterEvent.Kind.NODE_SUSPECT, bar.node(), "is believed lost", now);
+                if (revoke.revoked()) {
+                    reportRevocation(after, revoke.node());
+                    report(ClusterEvent.Kind.NODE_SUSPECT, revoke.node(), "is believed lost", now);
                 }
             }
             case Command.NodeDown down -> {
                 updateLeases(after);
-                ended(down, before, now);
+                onSessionEnded(down, before, now);
             }
-            case Command.TakeOffice taken -> {
-                leader = taken.node();
-                after.sessions().keySet().forEach(node -> tellBarred(after, node));
-                report(ClusterEvent.Kind.LEADER, taken.node(), "leads", now);
+            case Command.BecomeLeader became -> {
+                leader = became.node();
+                after.sessions().keySet().forEach(node -> reportRevocation(after, node));
+                report(ClusterEvent.Kind.LEADER, became.node(), "leads", now);
             }
             case Command.RecordFencing fencing -> {
                 updateLeases(after);
@@ -219,13 +219,13 @@ public final class Controller {
             case Command.ChangeMembership _ -> {
                 // Set the policy first: adding a second voter can make the first one's lease
                 // expire.
-                effects.add(new Effect.OnLapse(alone.lapsePolicy(after)));
+                effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(after)));
                 updateLeases(after);
                 report(ClusterEvent.Kind.MEMBERSHIP, "", "the cluster membership changed", now);
             }
             case Command.ReplaceConfiguration replace -> {
                 updateLeases(after);
-                effects.add(new Effect.OnLapse(alone.lapsePolicy(after)));
+                effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(after)));
                 String what = replace.author() + ": " + replace.comment();
                 report(ClusterEvent.Kind.CONFIGURATION, "", what, now);
             }
@@ -241,13 +241,13 @@ public final class Controller {
                 }
             }
             case Command.RequestShutdown _,
-                    Command.GiveOrders _,
-                    Command.ExpireOrder _,
+                    Command.DispatchOperations _,
+                    Command.ExpireOperation _,
                     Command.SetAttribute _,
                     Command.CleanUp _,
                     Command.ClearFailures _,
                     Command.SetTicket _,
-                    Command.AlertsTold _,
+                    Command.AlertsDelivered _,
                     Command.PutDocument _ -> {
                 // These need no local action, or a later step derives it from the state.
             }
@@ -267,22 +267,22 @@ public final class Controller {
         phase = Phase.IN;
         joined = true;
         allStopped = false;
-        tryAgainNs = Long.MIN_VALUE;
+        retryAtNs = Long.MIN_VALUE;
         outbox.clear();
-        begun.clear();
-        held.clear();
+        startedIds.clear();
+        awaitingLease.clear();
     }
 
     /** Handles the end of a session. */
-    private void ended(Command.NodeDown down, @Nullable ClusterState before, Now now) {
-        boolean mine = down.node().equals(self) && joined;
-        if (mine && down.clean() && leaving) {
+    private void onSessionEnded(Command.NodeDown down, @Nullable ClusterState before, Now now) {
+        boolean isLocal = down.node().equals(self) && joined;
+        if (isLocal && down.clean() && leaving) {
             leave();
-        } else if (mine && phase == Phase.IN) {
+        } else if (isLocal && phase == Phase.IN) {
             stopEverything("the session has ended: " + down.cause());
         }
-        boolean known = before != null && before.isUp(down.node());
-        if (known) {
+        boolean current = before != null && before.isUp(down.node());
+        if (current) {
             report(
                     down.clean() ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_LOST,
                     down.node(),
@@ -295,7 +295,7 @@ public final class Controller {
         phase = Phase.STOPPING;
         allStopped = false;
         outbox.clear();
-        held.clear();
+        awaitingLease.clear();
         effects.add(new Effect.StopEverything(reason));
     }
 
@@ -305,9 +305,9 @@ public final class Controller {
     }
 
     private void refused(Command command) {
-        boolean mine =
+        boolean isLocal =
                 command instanceof Command.RecordResults results && results.node().equals(self);
-        if (mine) {
+        if (isLocal) {
             outbox.retry();
         }
     }
@@ -320,9 +320,9 @@ public final class Controller {
         }
         enter(restored);
         updateLeases(restored);
-        restored.sessions().keySet().forEach(node -> tellBarred(restored, node));
-        effects.add(new Effect.OnLapse(alone.lapsePolicy(restored)));
-        office.restored(now);
+        restored.sessions().keySet().forEach(node -> reportRevocation(restored, node));
+        effects.add(new Effect.SetLeaseExpiryPolicy(quorumLoss.lapsePolicy(restored)));
+        leaderRole.restored(now);
     }
 
     private void updateLeases(ClusterState of) {
@@ -339,7 +339,7 @@ public final class Controller {
         of.sessions()
                 .forEach(
                         (node, session) -> {
-                            if (session.up() && !session.barred()) {
+                            if (session.up() && !session.withRevoked()) {
                                 open.put(node, generation + session.number());
                             }
                         });
@@ -347,67 +347,67 @@ public final class Controller {
     }
 
     /** Reports to the leader how long this node's last grant to a revoked session remains valid. */
-    private void tellBarred(ClusterState of, String node) {
+    private void reportRevocation(ClusterState of, String node) {
         NodeSession session = of.session(node);
         String to = of.leader();
         boolean votes = of.membership().find(self).filter(Member::votes).isPresent();
-        if (votes && session != null && session.up() && session.barred() && !to.isEmpty()) {
-            effects.add(new Effect.TellBarred(to, node, session.number(), session.bars()));
+        if (votes && session != null && session.up() && session.withRevoked() && !to.isEmpty()) {
+            effects.add(new Effect.ReportRevocation(to, node, session.number(), session.revocations()));
         }
     }
 
     /** Periodically resends messages, which are lost when a link fails. */
-    private void tellAgain(Now now) {
-        ClusterState known = state;
-        if (known != null && now.monotonicNs() - toldNs > TELL_NS) {
-            toldNs = now.monotonicNs();
-            known.sessions().keySet().forEach(node -> tellBarred(known, node));
+    private void resendMessages(Now now) {
+        ClusterState current = state;
+        if (current != null && now.monotonicNs() - lastResendNs > RESEND_INTERVAL_NS) {
+            lastResendNs = now.monotonicNs();
+            current.sessions().keySet().forEach(node -> reportRevocation(current, node));
             peers.forEach(
                     (node, peer) -> {
-                        if (peer.up() && !generations.isKnownTo(node, known)) {
-                            tellGeneration(node);
+                        if (peer.up() && !generations.isAcknowledgedBy(node, current)) {
+                            sendGeneration(node);
                         }
                     });
         }
     }
 
-    private void tellGeneration(String node) {
-        ClusterState known = state;
-        if (known != null) {
-            effects.add(new Effect.Send(node, generations.message(node, known)));
+    private void sendGeneration(String node) {
+        ClusterState current = state;
+        if (current != null) {
+            effects.add(new Effect.Send(node, generations.message(node, current)));
         }
     }
 
-    private void received(String from, Message message, Now now) {
+    private void received(String from, NodeMessage message, Now now) {
         switch (message) {
-            case Message.Barred barred -> office.received(from, barred, now);
-            case Message.Generation theirs -> {
-                ClusterState known = state;
-                if (known != null) {
-                    generations.received(from, theirs, known, effects);
+            case NodeMessage.RevocationAck ack -> leaderRole.received(from, ack, now);
+            case NodeMessage.Generation theirs -> {
+                ClusterState current = state;
+                if (current != null) {
+                    generations.received(from, theirs, current, effects);
                 }
             }
         }
     }
 
-    private void leads(long term, Now now) {
-        if (term < knownTerm || office.electedTerm() == term) {
+    private void onElected(long term, Now now) {
+        if (term < knownTerm || leaderRole.electedTerm() == term) {
             return;
         }
         knownTerm = term;
         leader = self;
-        alone.metLeader();
-        office.elected(term, state, now, effects);
+        quorumLoss.markClusterFormed();
+        leaderRole.elected(term, state, now, effects);
     }
 
-    private void follows(@Nullable String other, long term, Now now) {
+    private void onFollower(@Nullable String other, long term, Now now) {
         if (term < knownTerm) {
             return;
         }
         knownTerm = term;
         leader = other;
-        alone.leaderChanged(other, now);
-        office.lost();
+        quorumLoss.leaderChanged(other, now);
+        leaderRole.stepDown();
         outbox.retry();
     }
 
@@ -415,15 +415,15 @@ public final class Controller {
         if (failed.command() instanceof Command.RecordResults) {
             outbox.retry();
         }
-        tryAgainNs = now.monotonicNs() + RETRY_NS;
-        office.notCommitted(failed.command(), now);
+        retryAtNs = now.monotonicNs() + RETRY_NS;
+        leaderRole.notCommitted(failed.command(), now);
     }
 
     private void peerDown(Input.PeerDown down, Now now) {
         generations.forget(down.node());
-        Peer known = peers.get(down.node());
-        if (known == null || known.up() || down.cause() != Input.Loss.SILENCE) {
-            long since = known == null || known.up() ? now.monotonicNs() : known.sinceNs();
+        Peer current = peers.get(down.node());
+        if (current == null || current.up() || down.cause() != Input.Loss.SILENCE) {
+            long since = current == null || current.up() ? now.monotonicNs() : current.sinceNs();
             peers.put(down.node(), new Peer(false, down.cause(), since));
         }
     }
@@ -436,59 +436,59 @@ public final class Controller {
 
     private void fencingFinished(FencingRecord fencing, Now now) {
         if (fencing.succeeded() && !fencing.action().equals("on")) {
-            generations.isOff(fencing.target());
+            generations.markOff(fencing.target());
         }
-        if (!alone.fencingFinished(fencing, now)) {
-            office.fencingFinished(fencing, now, effects);
+        if (!quorumLoss.fencingFinished(fencing, now)) {
+            leaderRole.fencingFinished(fencing, now, effects);
         }
     }
 
     private void leaseHeld(Now now) {
         leaseHeld = true;
-        List<PendingOrder> due = List.copyOf(held);
-        held.clear();
-        due.forEach(order -> begin(order, now));
+        List<PendingRequest> due = List.copyOf(awaitingLease);
+        awaitingLease.clear();
+        due.forEach(request -> startOperation(request, now));
     }
 
-    private void leaseLapsed(Now now) {
+    private void onLeaseExpired(Now now) {
         if (!leaseHeld) {
             return;
         }
         leaseHeld = false;
-        ClusterState known = state;
-        if (phase != Phase.IN || known == null) {
+        ClusterState current = state;
+        if (phase != Phase.IN || current == null) {
             return;
         }
-        LapsePolicy policy = alone.lapsePolicy(known);
+        LeaseExpiryPolicy policy = quorumLoss.lapsePolicy(current);
         report(
                 ClusterEvent.Kind.LEASE_LAPSED,
                 self,
                 "no majority of voters is responding: "
-                        + (policy == LapsePolicy.FREEZE
+                        + (policy == LeaseExpiryPolicy.FREEZE
                                 ? "local resources keep running, nothing is started"
                                 : "stopping local resources"),
                 now);
-        if (policy != LapsePolicy.FREEZE) {
+        if (policy != LeaseExpiryPolicy.FREEZE) {
             stopEverything("the lease has expired");
         }
     }
 
     /** Performs the work that is due in the current phase. */
-    private void live(ClusterState known, Now now) {
+    private void runPhase(ClusterState current, Now now) {
         switch (phase) {
-            case OUT -> join(known, now);
+            case OUT -> join(current, now);
             case IN -> {
-                if (!hasSession(known)) {
+                if (!hasSession(current)) {
                     stopEverything("the session has ended");
                     return;
                 }
-                takeOrders(known, now);
-                tellResults(known, now);
+                startPendingOperations(current, now);
+                submitResults(current, now);
                 if (leaving) {
-                    leave(known, now);
+                    leave(current, now);
                 }
             }
-            case STOPPING -> endSession(known, now);
+            case STOPPING -> endSession(current, now);
             case LEFT -> {
                 // Nothing to do after leaving.
             }
@@ -496,29 +496,29 @@ public final class Controller {
     }
 
     private boolean mayTry(Now now) {
-        if (leader == null || now.monotonicNs() < tryAgainNs) {
+        if (leader == null || now.monotonicNs() < retryAtNs) {
             return false;
         }
-        tryAgainNs = now.monotonicNs() + LOST_NS;
+        retryAtNs = now.monotonicNs() + RESUBMIT_NS;
         return true;
     }
 
     /** Returns whether this process has an active session. */
-    private boolean hasSession(ClusterState known) {
-        NodeSession session = known.session(self);
+    private boolean hasSession(ClusterState current) {
+        NodeSession session = current.session(self);
         return session != null && session.up() && session.incarnation().equals(incarnation);
     }
 
     /** Returns whether this node is a member. Log replay may not have reached its addition yet. */
-    private boolean isMember(ClusterState known) {
-        return known.term() > 0 && known.membership().find(self).isPresent();
+    private boolean isMember(ClusterState current) {
+        return current.term() > 0 && current.membership().find(self).isPresent();
     }
 
-    private void join(ClusterState known, Now now) {
-        if (!leaving && generations.waits(known)) {
+    private void join(ClusterState current, Now now) {
+        if (!leaving && generations.mustWait(current)) {
             return;
         }
-        if (!hasSession(known) && !leaving && isMember(known) && mayTry(now)) {
+        if (!hasSession(current) && !leaving && isMember(current) && mayTry(now)) {
             submit(new Command.NodeUp(self, incarnation, attributes, now.wallMs()));
         } else if (leaving) {
             leave();
@@ -526,79 +526,79 @@ public final class Controller {
     }
 
     /** Once all resources are stopped, ends the session if it is still active. */
-    private void endSession(ClusterState known, Now now) {
+    private void endSession(ClusterState current, Now now) {
         if (!allStopped) {
             return;
         }
-        NodeSession session = known.session(self);
+        NodeSession session = current.session(self);
         if (leaving && leader == null) {
             // There is no leader to notify.
             leave();
-        } else if (session == null || !hasSession(known)) {
+        } else if (session == null || !hasSession(current)) {
             phase = Phase.OUT;
-            tryAgainNs = Long.MIN_VALUE;
+            retryAtNs = Long.MIN_VALUE;
         } else if (mayTry(now)) {
             String cause = "it stopped its resources because its lease expired";
             submit(new Command.NodeDown(self, session.number(), true, cause, now.wallMs()));
         }
     }
 
-    private void leave(ClusterState known, Now now) {
-        NodeSession session = Objects.requireNonNull(known.session(self));
+    private void leave(ClusterState current, Now now) {
+        NodeSession session = Objects.requireNonNull(current.session(self));
         boolean runsResources =
-                known.membership().find(self).filter(Member::runsResources).isPresent();
+                current.membership().find(self).filter(Member::runsResources).isPresent();
         // A node that waits for the members of an earlier generation runs no resources and
         // schedules nothing.
-        boolean idle = !runsResources || generations.waits(known);
+        boolean idle = !runsResources || generations.mustWait(current);
         if (idle && mayTry(now)) {
             submit(
                     new Command.NodeDown(
                             self, session.number(), true, "it shut down cleanly", now.wallMs()));
-        } else if (!idle && !asked(known) && mayTry(now)) {
+        } else if (!idle && !isShutdownRequested(current) && mayTry(now)) {
             submit(new Command.RequestShutdown(self, now.wallMs()));
         }
     }
 
-    private boolean asked(ClusterState known) {
-        return known.cib().childOrEmpty("status").children("node_state").stream()
+    private boolean isShutdownRequested(ClusterState current) {
+        return current.cib().childOrEmpty("status").children("node_state").stream()
                 .filter(node -> self.equals(node.attribute("uname")))
                 .anyMatch(node -> Cibs.transients(node).containsKey("shutdown"));
     }
 
-    private void takeOrders(ClusterState known, Now now) {
-        NodeSession session = known.session(self);
+    private void startPendingOperations(ClusterState current, Now now) {
+        NodeSession session = current.session(self);
         if (session == null) {
             return;
         }
-        for (PendingOrder order : known.pending()) {
-            if (order.node().equals(self)
-                    && order.session() == session.number()
-                    && begun.add(order.order().id())) {
-                begin(order, now);
-                if (begun.size() > MOST_BEGUN) {
-                    OperationOrder.Id _ = begun.removeFirst();
+        for (PendingRequest request : current.pending()) {
+            if (request.node().equals(self)
+                    && request.session() == session.number()
+                    && startedIds.add(request.request().id())) {
+                startOperation(request, now);
+                if (startedIds.size() > MAX_STARTED_IDS) {
+                    OperationRequest.Id _ = startedIds.removeFirst();
                 }
             }
         }
-        held.removeIf(order -> !known.pending().contains(order));
+        awaitingLease.removeIf(request -> !current.pending().contains(request));
     }
 
-    private void begin(PendingOrder order, Now now) {
+    private void startOperation(PendingRequest request, Now now) {
         if (leaseHeld) {
-            effects.add(new Effect.Execute(order.order()));
+            effects.add(new Effect.Execute(request.request()));
             report(
                     ClusterEvent.Kind.OPERATION,
                     self,
-                    order.order().resource(),
-                    order.order().operation() + " started",
+                    request.request().resource(),
+                    request.request().operation() + " started",
                     now);
         } else {
-            held.add(order);
+            awaitingLease.add(request);
         }
     }
 
-    private void tellResults(ClusterState known, Now now) {
-        NodeSession session = known.session(self);
+    private void submitResults(ClusterState current, Now now) {
+        NodeSession session = current.session(self);
         if (leader == null || session == null) {
             return;
         }
@@ -613,15 +613,15 @@ public final class Controller {
     }
 
     private void reportResult(String node, OperationResult result, Now now) {
-        OperationOrder order = result.order();
+        OperationRequest request = result.request();
         if (result.status() == OperationResult.Status.CANCELLED) {
             return;
         }
-        boolean probed = order.isProbe() && result.rc() == 7;
+        boolean probed = request.isProbe() && result.rc() == 7;
         String text =
                 "%s: rc %d in %d ms%s"
                         .formatted(
-                                order.key(),
+                                request.key(),
                                 result.rc(),
                                 result.executedMs(),
                                 result.exitReason().isEmpty() ? "" : ": " + result.exitReason());
@@ -630,7 +630,7 @@ public final class Controller {
                         ? ClusterEvent.Kind.OPERATION
                         : ClusterEvent.Kind.OPERATION_FAILED,
                 node,
-                order.resource(),
+                request.resource(),
                 text,
                 now);
     }

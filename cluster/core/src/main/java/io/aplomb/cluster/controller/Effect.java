@@ -10,10 +10,10 @@ public sealed interface Effect {
     record Submit(Command command) implements Effect {}
 
     /** Sends a message to another node. */
-    record Send(String to, Message message) implements Effect {}
+    record Send(String to, NodeMessage message) implements Effect {}
 
     /** Executes an operation on this node. */
-    record Execute(OperationOrder order) implements Effect {}
+    record Execute(OperationRequest request) implements Effect {}
 
     /** Removes a resource from the executor and cancels its recurring operations. */
     record Forget(String resource) implements Effect {}
@@ -33,17 +33,17 @@ public sealed interface Effect {
         }
     }
 
-    /** Queries {@link Leases#remainingMs}, after all preceding updates, and sends it to the leader as {@link Message.Barred}. */
-    record TellBarred(String to, String node, long session, int bar) implements Effect {}
+    /** Queries {@link Leases#remainingMs}, after all preceding updates, and sends it to the leader as {@link NodeMessage.RevocationAck}. */
+    record ReportRevocation(String to, String node, long session, int revocation) implements Effect {}
 
     /** Sets what the lease watchdog does when the lease expires. */
-    record OnLapse(LapsePolicy policy) implements Effect {}
+    record SetLeaseExpiryPolicy(LeaseExpiryPolicy policy) implements Effect {}
 
     /** Recreates the voter group with this node alone, because the other of two nodes is certainly down or the operator requires it. */
-    record GoOnAlone(String reason) implements Effect {}
+    record ContinueAlone(String reason) implements Effect {}
 
     /** The other nodes continued without this one: stops all local resources, wipes the local data and joins their generation. */
-    record BeginAnew(long generation) implements Effect {}
+    record RejoinGeneration(long generation) implements Effect {}
 
     /** This node has left the cluster cleanly, and its process may exit. */
     record Left() implements Effect {}

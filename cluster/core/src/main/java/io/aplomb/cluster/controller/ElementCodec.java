@@ -22,24 +22,24 @@ public final class ElementCodec {
 
     /** Encodes a tree. */
     public static byte[] encode(Element element) {
-        ByteArrayOutputStream octets = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(octets)) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(FORMAT);
             new Writer(out).element(element);
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
-        return octets.toByteArray();
+        return bytes.toByteArray();
     }
 
     /** Decodes a tree. @throws IllegalArgumentException if the bytes are malformed */
-    public static Element decode(byte[] octets) {
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(octets))) {
+    public static Element decode(byte[] bytes) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte format = in.readByte();
             if (format != FORMAT) {
                 throw new IllegalArgumentException("unknown format " + format);
             }
-            return new Reader(in, octets.length).element(0);
+            return new Reader(in, bytes.length).element(0);
         } catch (IOException | IndexOutOfBoundsException damaged) {
             throw new IllegalArgumentException("damaged: " + damaged.getMessage(), damaged);
         }
@@ -75,9 +75,9 @@ public final class ElementCodec {
             }
             known.put(text, known.size());
             number(0);
-            byte[] octets = text.getBytes(StandardCharsets.UTF_8);
-            number(octets.length);
-            out.write(octets);
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            number(bytes.length);
+            out.write(bytes);
         }
 
         private void number(int value) throws IOException {
@@ -125,8 +125,8 @@ public final class ElementCodec {
             if (number > 0) {
                 return known.get(number - 1);
             }
-            byte[] octets = in.readNBytes(count());
-            String text = new String(octets, StandardCharsets.UTF_8);
+            byte[] bytes = in.readNBytes(count());
+            String text = new String(bytes, StandardCharsets.UTF_8);
             known.add(text);
             return text;
         }
@@ -143,9 +143,9 @@ public final class ElementCodec {
         private int number() throws IOException {
             int value = 0;
             for (int shift = 0; shift < 35; shift += 7) {
-                int octet = in.readUnsignedByte();
-                value |= (octet & 0x7f) << shift;
-                if ((octet & 0x80) == 0) {
+                int next = in.readUnsignedByte();
+                value |= (next & 0x7f) << shift;
+                if ((next & 0x80) == 0) {
                     return value;
                 }
             }

@@ -8,25 +8,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks cluster generations. A cluster that has lost its majority can continue with a single node ({@link Alone}, or by an operator's decision). This starts a new generation, in which the other nodes have no vote until they rejoin. Two nodes can each do so while the other is off, so: <ul> <li>nodes exchange their generation when they connect, and the one with the older generation wipes its data and rejoins; <li>a node that continued alone and then restarts runs nothing until it has contacted the others or knows that they are off, because they may have continued since. </ul> <p>Not thread-safe. */
+/** Tracks cluster generations. A cluster that has lost its majority can continue with a single node ({@link QuorumLossHandler}, or by an operator's decision). This starts a new generation, in which the other nodes have no vote until they rejoin. Two nodes can each do so while the other is off, so: <ul> <li>nodes exchange their generation when they connect, and the one with the older generation wipes its data and rejoins; <li>a node that continued alone and then restarts runs nothing until it has contacted the others or knows that they are off, because they may have continued since. </ul> <p>Not thread-safe. */
 final class Generations {
     private static final long MILLISECOND_NS = 1_000_000;
 
     /** Time allowed for machines that were powered on together to appear (Pacemaker's dc-deadtime). */
-    private static final long PATIENCE_NS = 20_000 * MILLISECOND_NS;
+    private static final long STARTUP_TIMEOUT_NS = 20_000 * MILLISECOND_NS;
 
     private final String self;
     private final Set<String> off = new HashSet<>();
 
     /** The last generation message from each connected node. */
-    private final Map<String, Message.Generation> told = new HashMap<>();
+    private final Map<String, NodeMessage.Generation> lastMessages = new HashMap<>();
 
-    private long youngest;
+    private long latest;
 
     /** When fencing was last requested to end the wait; initially, when this process started. */
     private long sinceNs;
 
-    private boolean wentOn;
+    private boolean continuedAlone;
     private boolean superseded;
     private boolean explained;
 
@@ -37,22 +37,22 @@ final class Generations {
 
     /** Notes the generation of a state. Older generations, seen during log replay, are ignored. */
     void seen(ClusterState state) {
-        youngest = Math.max(youngest, state.membership().generation());
+        latest = Math.max(latest, state.membership().generation());
     }
 
     /** Records that this process itself decided to continue alone, so it need not wait. */
-    void goesOn() {
-        wentOn = true;
+    void markContinuedAlone() {
+        continuedAlone = true;
     }
 
     /** Records that an operator or a fence device confirmed that a node is off. */
-    void isOff(String node) {
+    void markOff(String node) {
         off.add(node);
     }
 
     /** Returns whether this node must not run resources yet. */
-    boolean waits(ClusterState state) {
-        return !wentOn && isAlone(state) && !awaited(state).isEmpty();
+    boolean mustWait(ClusterState state) {
+        return !continuedAlone && isAlone(state) && !awaited(state).isEmpty();
     }
 
     private boolean isAlone(ClusterState state) {
@@ -67,53 +67,53 @@ final class Generations {
         long generation = state.membership().generation();
         return state.membership().members().stream()
                 .filter(member -> !member.name().equals(self) && member.runsResources())
-                .filter(member -> !member.equals(member.begunWith(generation)))
+                .filter(member -> !member.equals(member.withDataGeneration(generation)))
                 .map(Member::name)
                 .filter(name -> !off.contains(name))
                 .toList();
     }
 
     /** Returns whether a connected node is in the same generation and is not its only voter. */
-    boolean hasMet(String node) {
-        Message.Generation theirs = told.get(node);
-        return theirs != null && theirs.number() == youngest && !theirs.alone();
+    boolean isInSameGeneration(String node) {
+        NodeMessage.Generation theirs = lastMessages.get(node);
+        return theirs != null && theirs.number() == latest && !theirs.alone();
     }
 
     /** Discards the last message of a node that connected or disconnected. */
     void forget(String node) {
-        told.remove(node);
+        lastMessages.remove(node);
     }
 
     /** Returns whether a node has acknowledged this node's current generation state. */
-    boolean isKnownTo(String node, ClusterState state) {
-        Message.Generation theirs = told.get(node);
+    boolean isAcknowledgedBy(String node, ClusterState state) {
+        NodeMessage.Generation theirs = lastMessages.get(node);
         return theirs != null
-                && theirs.heard() == Message.Generation.standing(youngest, isAlone(state));
+                && theirs.acknowledged() == NodeMessage.Generation.packedState(latest, isAlone(state));
     }
 
     /** Returns the generation message to send to a node. */
-    Message.Generation message(String to, ClusterState state) {
-        Message.Generation theirs = told.get(to);
-        long heard = theirs == null ? 0 : theirs.standing();
-        return new Message.Generation(youngest, isAlone(state), heard, !isKnownTo(to, state));
+    NodeMessage.Generation message(String to, ClusterState state) {
+        NodeMessage.Generation theirs = lastMessages.get(to);
+        long acknowledged = theirs == null ? 0 : theirs.packedState();
+        return new NodeMessage.Generation(latest, isAlone(state), acknowledged, !isAcknowledgedBy(to, state));
     }
 
     void received(
-            String from, Message.Generation theirs, ClusterState state, List<Effect> effects) {
-        told.put(from, theirs);
+            String from, NodeMessage.Generation theirs, ClusterState state, List<Effect> effects) {
+        lastMessages.put(from, theirs);
         // If both nodes started the same generation alone, the names decide which one yields.
-        boolean twins = theirs.number() == youngest && theirs.alone() && isAlone(state);
-        boolean older = theirs.number() > youngest || (twins && from.compareTo(self) < 0);
+        boolean tie = theirs.number() == latest && theirs.alone() && isAlone(state);
+        boolean older = theirs.number() > latest || (tie && from.compareTo(self) < 0);
         if (older && !superseded) {
             superseded = true;
-            effects.add(new Effect.BeginAnew(theirs.number()));
+            effects.add(new Effect.RejoinGeneration(theirs.number()));
         }
-        if (theirs.asks()) {
+        if (theirs.needsAck()) {
             effects.add(new Effect.Send(from, message(from, state)));
         }
     }
 
-    /** While this node {@link #waits}, reports the reason and, if a device is available, fences the missing nodes. */
+    /** While this node {@link #mustWait}, reports the reason and, if a device is available, fences the missing nodes. */
     void work(
             ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
         if (!explained) {
@@ -128,15 +128,15 @@ final class Generations {
                                     "",
                                     reason(state))));
         }
-        if (Alone.canFence(state) && now.monotonicNs() - sinceNs > PATIENCE_NS) {
+        if (QuorumLossHandler.canFence(state) && now.monotonicNs() - sinceNs > STARTUP_TIMEOUT_NS) {
             sinceNs = now.monotonicNs();
             awaited(state).stream()
-                    .filter(name -> !isThere(peers.get(name)))
+                    .filter(name -> !isConnected(peers.get(name)))
                     .forEach(name -> effects.add(new Effect.Fence(name, "off", 60_000, 0)));
         }
     }
 
-    private static boolean isThere(Controller.@Nullable Peer peer) {
+    private static boolean isConnected(Controller.@Nullable Peer peer) {
         return peer != null && peer.up();
     }
 

@@ -14,7 +14,7 @@ final class Histories {
     private static final String CANCEL = "cancel";
 
     /** Operations that are recorded only when they fail. */
-    private static final Set<String> PASSING = Set.of("notify", "delete", "meta-data");
+    private static final Set<String> RECORDED_ON_FAILURE_ONLY = Set.of("notify", "delete", "meta-data");
 
     /** Operations whose failure bans the resource from the node. */
     private static final Set<String> FATAL = Set.of("start", "stop");
@@ -22,13 +22,13 @@ final class Histories {
     private Histories() {}
 
     /** Returns the node state with a result recorded and, on failure, the fail count incremented. */
-    static Element recorded(Element state, OperationResult result, boolean startIsFatal) {
-        OperationOrder order = result.order();
-        if (order.operation().equals(CANCEL)) {
-            return withoutRecurring(state, order);
+    static Element withResult(Element state, OperationResult result, boolean startIsFatal) {
+        OperationRequest request = result.request();
+        if (request.operation().equals(CANCEL)) {
+            return withoutRecurring(state, request);
         }
         if (result.status() == OperationResult.Status.CANCELLED
-                || (result.succeeded() && PASSING.contains(order.operation()))) {
+                || (result.succeeded() && RECORDED_ON_FAILURE_ONLY.contains(request.operation()))) {
             return state;
         }
         Element changed =
@@ -36,27 +36,27 @@ final class Histories {
                         state,
                         list ->
                                 list.withChanged(
-                                        entry -> entry.id().equals(order.resource()),
-                                        fresh(order),
+                                        entry -> entry.id().equals(request.resource()),
+                                        emptyEntry(request),
                                         entry -> withOperation(entry, result)));
-        return result.succeeded() ? changed : counted(changed, result, startIsFatal);
+        return result.succeeded() ? changed : withFailCount(changed, result, startIsFatal);
     }
 
     /** Returns an empty history entry for the request's resource. */
-    static Element fresh(OperationOrder order) {
-        Element entry = element("lrm_resource", "id", order.resource());
-        entry = entry.with("class", order.agent().standard());
-        String provider = order.agent().provider();
+    static Element emptyEntry(OperationRequest request) {
+        Element entry = element("lrm_resource", "id", request.resource());
+        entry = entry.with("class", request.agent().standard());
+        String provider = request.agent().provider();
         entry = provider == null ? entry : entry.with("provider", provider);
-        return entry.with("type", order.agent().type());
+        return entry.with("type", request.agent().type());
     }
 
     private static Element withOperation(Element entry, OperationResult result) {
-        OperationOrder order = result.order();
+        OperationRequest request = result.request();
         String name = entry.id();
-        if (order.operation().startsWith("migrate_")
-                || (order.intervalMs() > 0 && result.succeeded())) {
-            return withEntry(entry, operation(order.key(), result));
+        if (request.operation().startsWith("migrate_")
+                || (request.intervalMs() > 0 && result.succeeded())) {
+            return withEntry(entry, operation(request.key(), result));
         }
         Element failed =
                 result.succeeded()
@@ -64,7 +64,7 @@ final class Histories {
                         : withEntry(entry, operation(name + "_last_failure_0", result));
         // A failed one-time operation is recorded twice: as the last operation and as the last
         // failure.
-        return order.intervalMs() > 0
+        return request.intervalMs() > 0
                 ? failed
                 : withEntry(failed, operation(name + "_last_0", result));
     }
@@ -75,10 +75,10 @@ final class Histories {
     }
 
     private static Element operation(String id, OperationResult result) {
-        OperationOrder order = result.order();
-        String recorded = order.operation().startsWith("reload") ? "start" : order.operation();
-        String key = order.resource() + '_' + recorded + '_' + order.intervalMs();
-        String transition = transition(order);
+        OperationRequest request = result.request();
+        String recorded = request.operation().startsWith("reload") ? "start" : request.operation();
+        String key = request.resource() + '_' + recorded + '_' + request.intervalMs();
+        String transition = transitionKey(request);
         Element operation =
                 element(
                         "lrm_rsc_op",
@@ -99,7 +99,7 @@ final class Histories {
                         "exit-reason",
                         result.exitReason(),
                         "on_node",
-                        order.parameters().getOrDefault("CRM_meta_on_node", ""),
+                        request.parameters().getOrDefault("CRM_meta_on_node", ""),
                         "call-id",
                         Long.toString(result.callId()),
                         "rc-code",
@@ -107,7 +107,7 @@ final class Histories {
                         "op-status",
                         Integer.toString(result.status().code()),
                         "interval",
-                        Long.toString(order.intervalMs()),
+                        Long.toString(request.intervalMs()),
                         "last-rc-change",
                         Long.toString(result.changedAtS()),
                         "last-run",
@@ -117,27 +117,27 @@ final class Histories {
                         "queue-time",
                         Long.toString(result.queuedMs()),
                         "op-digest",
-                        order.digest());
+                        request.digest());
         for (String end : new String[] {"migrate_source", "migrate_target"}) {
-            String node = order.parameters().get("CRM_meta_" + end);
+            String node = request.parameters().get("CRM_meta_" + end);
             operation = node == null ? operation : operation.with(end, node);
         }
         return operation;
     }
 
     /** Returns the transition key of a request, in Pacemaker's format. */
-    static String transition(OperationOrder order) {
+    static String transitionKey(OperationRequest request) {
         return "%d:%d:%d:00000000-0000-0000-0000-%012d"
-                .formatted(order.step(), order.transition(), order.expectedRc(), order.term());
+                .formatted(request.step(), request.transition(), request.expectedRc(), request.term());
     }
 
-    private static Element counted(Element state, OperationResult result, boolean startIsFatal) {
-        OperationOrder order = result.order();
-        String operation = order.operation();
-        if (!isFailureThatCounts(order)) {
+    private static Element withFailCount(Element state, OperationResult result, boolean startIsFatal) {
+        OperationRequest request = result.request();
+        String operation = request.operation();
+        if (!isFailureThatCounts(request)) {
             return state;
         }
-        String suffix = order.resource() + '#' + operation + '_' + order.intervalMs();
+        String suffix = request.resource() + '#' + operation + '_' + request.intervalMs();
         String before = Cibs.transients(state).getOrDefault("fail-count-" + suffix, "0");
         boolean fatal = FATAL.contains(operation) && (startIsFatal || operation.equals("stop"));
         String count =
@@ -149,12 +149,12 @@ final class Histories {
                 changed, "last-failure-" + suffix, Long.toString(result.changedAtS()));
     }
 
-    private static boolean isFailureThatCounts(OperationOrder order) {
-        return order.intervalMs() > 0
-                || Set.of("start", "stop", "promote", "demote").contains(order.operation());
+    private static boolean isFailureThatCounts(OperationRequest request) {
+        return request.intervalMs() > 0
+                || Set.of("start", "stop", "promote", "demote").contains(request.operation());
     }
 
-    private static Element withoutRecurring(Element state, OperationOrder cancel) {
+    private static Element withoutRecurring(Element state, OperationRequest cancel) {
         String operation = cancel.parameters().getOrDefault("CRM_meta_operation", "monitor");
         String interval = Long.toString(cancel.intervalMs());
         return entriesOf(
@@ -165,7 +165,7 @@ final class Histories {
                                 && interval.equals(entry.attribute("interval")));
     }
 
-    private static Element entriesOf(Element state, String resource, Predicate<Element> forgotten) {
+    private static Element entriesOf(Element state, String resource, Predicate<Element> removed) {
         return NodeStates.withHistories(
                 state,
                 list ->
@@ -174,13 +174,13 @@ final class Histories {
                                         .map(
                                                 entry ->
                                                         entry.id().equals(resource)
-                                                                ? entry.withoutChildren(forgotten)
+                                                                ? entry.withoutChildren(removed)
                                                                 : entry)
                                         .toList()));
     }
 
     /** Returns the node state without the history of the matching resources. */
-    static Element forgotten(Element state, Predicate<String> resource) {
+    static Element withoutResources(Element state, Predicate<String> resource) {
         return NodeStates.withHistories(
                 state, list -> list.withoutChildren(entry -> resource.test(entry.id())));
     }

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** An input to a node's controller. */
 public sealed interface Input {
 
-    /** A committed command was applied locally. These inputs arrive in log order. @param givenMs when it was submitted, in milliseconds since the epoch; 0 if unknown */
-    record Applied(Command command, Reply reply, ClusterState state, long givenMs)
+    /** A committed command was applied locally. These inputs arrive in log order. @param submittedMs when it was submitted, in milliseconds since the epoch; 0 if unknown */
+    record Applied(Command command, Reply reply, ClusterState state, long submittedMs)
             implements Input {}
 
     /** The whole state was loaded, at startup or from the leader's snapshot. */
@@ -19,7 +19,7 @@ public sealed interface Input {
     record Follows(@Nullable String leader, long term) implements Input {}
 
     /** A submitted command was not committed, or its outcome is unknown. */
-    record NotCommitted(Command command, String why) implements Input {}
+    record NotCommitted(Command command, String reason) implements Input {}
 
     /** Another node became reachable. */
     record PeerUp(String node) implements Input {}
@@ -28,7 +28,7 @@ public sealed interface Input {
     record PeerDown(String node, Loss cause) implements Input {}
 
     /** A message arrived from another node. */
-    record Received(String from, Message message) implements Input {}
+    record Received(String from, NodeMessage message) implements Input {}
 
     /** A local operation produced a result. */
     record Finished(OperationResult result) implements Input {}
@@ -46,7 +46,7 @@ public sealed interface Input {
     record LeaseHeld() implements Input {}
 
     /** This node's lease expired. */
-    record LeaseLapsed() implements Input {}
+    record LeaseExpired() implements Input {}
 
     /** The operator requested a clean shutdown of this node. */
     record LeaveRequested() implements Input {}

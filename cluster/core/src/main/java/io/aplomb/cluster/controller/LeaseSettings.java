@@ -10,7 +10,7 @@ public record LeaseSettings(int leaseMs, int marginMs) {
     public static final LeaseSettings DEFAULT = new LeaseSettings(300, 50);
 
     /** The maximum lease time. */
-    public static final int LONGEST_MS = SafetySettings.LONGEST_LEASE_MS;
+    public static final int MAX_LEASE_MS = SafetySettings.MAX_LEASE_MS;
 
     /** Reads the settings from the cluster properties. */
     public static LeaseSettings of(ClusterState state) {

@@ -7,71 +7,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Lease protocol that determines until when a node may run resources, so that a resource never runs in two places. <p><b>Leases.</b> Every heartbeat requests a lease grant. A voter returns the grant in its next heartbeat. The grant is bound to the requester's session and expires {@code leaseMs} after the request was sent. A node holds its lease while it has unexpired grants from a majority of voters, and otherwise stops its resources. The leader has no role in this, so its death ends no lease. <p><b>Takeover.</b> The revocation of a session is committed first. A voter that applies it stops granting to the session and reports how long its last grant remains valid. Any two majorities share a voter, so once a majority has reported, the lease expires no later than the longest reported time ({@link Bars}). <p>A voter that has just started does not know which grants its previous process issued, so it assumes that every node has one. It issues none until it has a session itself, because only then has it applied every revocation that it ever acknowledged. <p><b>Changing the lease time.</b> Each grant carries its own duration ({@link LeaseBeat#grantMs}), so nodes need not learn of a new lease time simultaneously. The requester counts from its own request. The voter remembers, for each node, the latest expiry of all grants it issued, whatever the lease time was. A shorter time therefore never hides an outstanding longer grant, and a longer time is reported from its first grant on. To cover the grants of a previous process, the caller stores the longest lease time on disk <em>before</em> issuing a grant of that length. Both sides are thus correct at all times without a coordinated switch. <p>See docs/internals/safety.md. Times are nanoseconds of one monotonic clock. Not thread-safe. */
+/** Lease protocol that determines until when a node may run resources, so that a resource never runs in two places. <p><b>Leases.</b> Every heartbeat requests a lease grant. A voter returns the grant in its next heartbeat. The grant is bound to the requester's session and expires {@code leaseMs} after the request was sent. A node holds its lease while it has unexpired grants from a majority of voters, and otherwise stops its resources. The leader has no role in this, so its death ends no lease. <p><b>Takeover.</b> The revocation of a session is committed first. A voter that applies it stops granting to the session and reports how long its last grant remains valid. Any two majorities share a voter, so once a majority has reported, the lease expires no later than the longest reported time ({@link LeaseRevocations}). <p>A voter that has just started does not know which grants its previous process issued, so it assumes that every node has one. It issues none until it has a session itself, because only then has it applied every revocation that it ever acknowledged. <p><b>Changing the lease time.</b> Each grant carries its own duration ({@link LeaseHeartbeat#grantMs}), so nodes need not learn of a new lease time simultaneously. The requester counts from its own request. The voter remembers, for each node, the latest expiry of all grants it issued, whatever the lease time was. A shorter time therefore never hides an outstanding longer grant, and a longer time is reported from its first grant on. To cover the grants of a previous process, the caller stores the longest lease time on disk <em>before</em> issuing a grant of that length. Both sides are thus correct at all times without a coordinated switch. <p>See docs/internals/safety.md. Times are nanoseconds of one monotonic clock. Not thread-safe. */
 public final class Leases {
     private static final long MILLISECOND_NS = 1_000_000;
 
     private final String self;
-    private final long formerNs;
+    private final long previousGrantsExpiryNs;
     private long leaseNs;
     private Set<String> voters = Set.of();
 
     /** The active, unrevoked sessions. */
     private Map<String, Long> sessions = Map.of();
 
-    private final Map<String, Heard> heard = new HashMap<>();
+    private final Map<String, ReceivedHeartbeat> lastReceived = new HashMap<>();
 
     /** For each node, an upper bound on the expiry of this node's grants, counted from the arrival of the request. Repeating a grant to a node that has stopped sending does not extend it. */
-    private final Map<String, Long> gave = new HashMap<>();
+    private final Map<String, Long> issuedGrants = new HashMap<>();
 
     /** The expiry of each voter's grant for this node's current session. */
-    private final Map<String, Long> voices = new HashMap<>();
+    private final Map<String, Long> receivedGrants = new HashMap<>();
 
     /** The last heartbeat of a peer, and its arrival time. */
-    private record Heard(LeaseBeat beat, long atNs) {}
+    private record ReceivedHeartbeat(LeaseHeartbeat heartbeat, long atNs) {}
 
-    /** Creates the lease state of a new process. @param leaseMs the duration of this node's grants until {@link #update} changes it @param formerMs the longest grant that this node's previous process may have issued @param nowNs the start time of the process */
-    public Leases(String self, int leaseMs, int formerMs, long nowNs) {
+    /** Creates the lease state of a new process. @param leaseMs the duration of this node's grants until {@link #update} changes it @param previousLeaseMs the longest grant that this node's previous process may have issued @param nowNs the start time of the process */
+    public Leases(String self, int leaseMs, int previousLeaseMs, long nowNs) {
         this.self = self;
         this.leaseNs = leaseMs * MILLISECOND_NS;
-        this.formerNs = nowNs + formerMs * MILLISECOND_NS;
+        this.previousGrantsExpiryNs = nowNs + previousLeaseMs * MILLISECOND_NS;
     }
 
     /** Applies a change of the replicated state. @param joined whether this process has or had a session @param open the active, unrevoked sessions @param leaseMs the duration of this node's future grants */
     public void update(Set<String> newVoters, boolean joined, Map<String, Long> open, int leaseMs) {
         leaseNs = leaseMs * MILLISECOND_NS;
         Map<String, Long> known = joined ? Map.copyOf(open) : Map.of();
-        Long mine = known.get(self);
-        if (mine == null || !mine.equals(sessions.get(self))) {
-            voices.clear();
+        Long ownSession = known.get(self);
+        if (ownSession == null || !ownSession.equals(sessions.get(self))) {
+            receivedGrants.clear();
         }
         voters = Set.copyOf(newVoters);
         sessions = known;
     }
 
     /** Returns the lease fields of the next heartbeat to a peer, and records any grant in it. */
-    public LeaseBeat beat(String peer, long nowNs) {
-        long mine = sessions.getOrDefault(self, 0L);
-        Heard asked = heard.get(peer);
+    public LeaseHeartbeat heartbeat(String peer, long nowNs) {
+        long ownSession = sessions.getOrDefault(self, 0L);
+        ReceivedHeartbeat request = lastReceived.get(peer);
         Long session = sessions.get(peer);
         if (!voters.contains(self)
                 || session == null
-                || asked == null
-                || asked.beat().session() != session) {
-            return new LeaseBeat(nowNs, mine, 0, 0, 0);
+                || request == null
+                || request.heartbeat().session() != session) {
+            return new LeaseHeartbeat(nowNs, ownSession, 0, 0, 0);
         }
-        gave.merge(peer, asked.atNs() + leaseNs, Math::max);
+        issuedGrants.merge(peer, request.atNs() + leaseNs, Math::max);
         int leaseMs = Math.toIntExact(leaseNs / MILLISECOND_NS);
-        return new LeaseBeat(nowNs, mine, asked.beat().sentNs(), leaseMs, session);
+        return new LeaseHeartbeat(nowNs, ownSession, request.heartbeat().sentNs(), leaseMs, session);
     }
 
     /** Processes a peer's heartbeat that arrived at or before {@code nowNs}. */
-    public void received(String peer, LeaseBeat beat, long nowNs) {
-        heard.put(peer, new Heard(beat, nowNs));
-        Long mine = sessions.get(self);
-        if (mine != null && beat.grantNs() != 0 && beat.grantSession() == mine) {
-            long until = beat.grantNs() + beat.grantMs() * MILLISECOND_NS;
-            voices.merge(peer, until, Math::max);
+    public void received(String peer, LeaseHeartbeat heartbeat, long nowNs) {
+        lastReceived.put(peer, new ReceivedHeartbeat(heartbeat, nowNs));
+        Long ownSession = sessions.get(self);
+        if (ownSession != null && heartbeat.grantNs() != 0 && heartbeat.grantSession() == ownSession) {
+            long until = heartbeat.grantNs() + heartbeat.grantMs() * MILLISECOND_NS;
+            receivedGrants.merge(peer, until, Math::max);
         }
     }
 
@@ -82,9 +82,9 @@ public final class Leases {
         }
         List<Long> ends = new ArrayList<>();
         for (String voter : voters) {
-            Long end = voices.get(voter);
+            Long end = receivedGrants.get(voter);
             if (voter.equals(self)) {
-                end = gave.merge(self, nowNs + leaseNs, Math::max);
+                end = issuedGrants.merge(self, nowNs + leaseNs, Math::max);
             }
             if (end != null) {
                 ends.add(end);
@@ -100,7 +100,7 @@ public final class Leases {
 
     /** Returns how long this node's last grant to another remains valid after {@link #update} revoked its session, in milliseconds. A negative value is the time since the grant expired. */
     public long remainingMs(String node, long nowNs) {
-        long until = Math.max(formerNs, gave.getOrDefault(node, formerNs));
+        long until = Math.max(previousGrantsExpiryNs, issuedGrants.getOrDefault(node, previousGrantsExpiryNs));
         return Math.ceilDiv(until - nowNs, MILLISECOND_NS);
     }
 }

@@ -44,12 +44,12 @@ public record Member(
     }
 
     /** Returns whether its data was created when the cluster already existed. */
-    public boolean joins() {
+    public boolean joinedExistingCluster() {
         return identity.indexOf('/') >= 0;
     }
 
     /** Returns a copy whose identity marks its data as created in the given generation. */
-    public Member begunWith(long generation) {
+    public Member withDataGeneration(long generation) {
         return new Member(
                 name,
                 number,
@@ -61,7 +61,7 @@ public record Member(
     }
 
     /** Returns a copy with another role. */
-    public Member as(Kind part) {
-        return new Member(name, number, identity, part, addresses, linkPort, storePort);
+    public Member withKind(Kind newKind) {
+        return new Member(name, number, identity, newKind, addresses, linkPort, storePort);
     }
 }

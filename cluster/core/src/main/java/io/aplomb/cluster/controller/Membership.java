@@ -27,7 +27,7 @@ public record Membership(String cluster, String id, long generation, List<Member
     }
 
     /** Returns why this membership is invalid, or empty if it is valid. Addresses must be numeric, because a host name can resolve differently on another node or at another time. */
-    public Optional<String> refusal() {
+    public Optional<String> validationError() {
         Set<String> names = new HashSet<>();
         for (Member member : members) {
             List<String> addresses = member.addresses();

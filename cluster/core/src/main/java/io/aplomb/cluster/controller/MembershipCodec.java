@@ -10,7 +10,7 @@ public final class MembershipCodec {
     }
 
     /** Decodes a membership. @throws IllegalArgumentException if the bytes are malformed */
-    public static Membership decode(byte[] octets) {
-        return Trees.membership(ElementCodec.decode(octets));
+    public static Membership decode(byte[] bytes) {
+        return Trees.membership(ElementCodec.decode(bytes));
     }
 }

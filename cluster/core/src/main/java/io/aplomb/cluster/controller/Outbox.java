@@ -12,11 +12,11 @@ final class Outbox {
     private static final int MAX_IN_COMMAND = 50;
 
     private final Deque<OperationResult> waiting = new ArrayDeque<>();
-    private boolean underWay;
+    private boolean inFlight;
 
     void clear() {
         waiting.clear();
-        underWay = false;
+        inFlight = false;
     }
 
     void add(OperationResult result) {
@@ -25,10 +25,10 @@ final class Outbox {
 
     /** Returns the next command, or null if the queue is empty or a command is in flight. */
     @Nullable Command next(String node, NodeSession session, long wallMs) {
-        if (underWay || waiting.isEmpty()) {
+        if (inFlight || waiting.isEmpty()) {
             return null;
         }
-        underWay = true;
+        inFlight = true;
         List<OperationResult> oldest = new ArrayList<>();
         for (OperationResult result : waiting) {
             if (oldest.size() == MAX_IN_COMMAND) {
@@ -42,7 +42,7 @@ final class Outbox {
 
     /** Removes the given number of committed results. */
     void recorded(long count) {
-        underWay = false;
+        inFlight = false;
         for (long i = 0; i < count && !waiting.isEmpty(); i++) {
             waiting.remove();
         }
@@ -50,7 +50,7 @@ final class Outbox {
 
     /** Allows resubmission after the in-flight command has apparently failed. */
     void retry() {
-        underWay = false;
+        inFlight = false;
     }
 
     boolean isEmpty() {

@@ -6,5 +6,5 @@ public sealed interface Reply {
     record Accepted(String version) implements Reply {}
 
     /** The command was refused and changed nothing. */
-    record Refused(String why) implements Reply {}
+    record Refused(String reason) implements Reply {}
 }

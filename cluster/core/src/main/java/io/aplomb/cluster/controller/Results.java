@@ -26,41 +26,41 @@ final class Results {
             number++;
         }
         long last = Math.max(session.lastResult(), number - 1);
-        return StateMachine.done(changed.withSession(record.node(), session.recorded(last)));
+        return StateMachine.accepted(changed.withSession(record.node(), session.withLastResult(last)));
     }
 
     /** Records a request without a result as timed out. */
-    static StateMachine.Applied expire(ClusterState state, Command.ExpireOrder expire) {
+    static StateMachine.Applied expire(ClusterState state, Command.ExpireOperation expire) {
         boolean waiting =
                 state.pending().stream()
-                        .anyMatch(order -> order.isAnsweredBy(expire.node(), expire.order()));
+                        .anyMatch(request -> request.isCompletedBy(expire.node(), expire.request()));
         if (!waiting) {
             return StateMachine.refused(state, "the operation already has a result");
         }
-        return StateMachine.done(
-                recorded(state, expire.node(), unanswered(expire.order(), expire.atMs())));
+        return StateMachine.accepted(
+                recorded(state, expire.node(), timedOut(expire.request(), expire.atMs())));
     }
 
     /** Returns the timeout result for a request that the node did not answer. */
-    static OperationResult unanswered(OperationOrder order, long atMs) {
+    static OperationResult timedOut(OperationRequest request, long atMs) {
         return new OperationResult(
-                order,
+                request,
                 -1,
                 1,
                 OperationResult.Status.TIMEOUT,
                 "the node did not answer in time",
                 0,
-                order.timeoutMs(),
+                request.timeoutMs(),
                 atMs / 1000,
                 atMs / 1000);
     }
 
     private static ClusterState recorded(ClusterState state, String node, OperationResult result) {
-        List<PendingOrder> pending = new ArrayList<>(state.pending());
-        pending.removeIf(order -> order.isAnsweredBy(node, result.order()));
+        List<PendingRequest> pending = new ArrayList<>(state.pending());
+        pending.removeIf(request -> request.isCompletedBy(node, result.request()));
         String fatal = state.property("start-failure-is-fatal");
         boolean startIsFatal = fatal == null || !List.of("false", "no", "off", "0").contains(fatal);
         return state.withPending(pending)
-                .withNode(node, known -> Histories.recorded(known, result, startIsFatal));
+                .withNode(node, known -> Histories.withResult(known, result, startIsFatal));
     }
 }

@@ -23,7 +23,7 @@ public final class StateCodec {
         state.history().forEach(version -> parts.add(ofVersion(version)));
         state.fencings().forEach(fencing -> parts.add(Trees.ofFencing(fencing)));
         state.documents().values().forEach(document -> parts.add(ofDocument(document)));
-        parts.add(BulletinTrees.of(state.bulletin()));
+        parts.add(AlertLogTrees.of(state.alertLog()));
         state.departed().forEach(identity -> parts.add(element("departed", "id", identity)));
         return ElementCodec.encode(
                 element("state", "leader", state.leader(), "term", Long.toString(state.term()))
@@ -31,8 +31,8 @@ public final class StateCodec {
     }
 
     /** Decodes a state. @throws IllegalArgumentException if the bytes are malformed */
-    public static ClusterState decode(byte[] octets) {
-        Element tree = ElementCodec.decode(octets);
+    public static ClusterState decode(byte[] bytes) {
+        Element tree = ElementCodec.decode(bytes);
         Map<String, NodeSession> sessions = new LinkedHashMap<>();
         tree.children("session")
                 .forEach(each -> sessions.put(Trees.text(each, "node"), session(each)));
@@ -49,7 +49,7 @@ public final class StateCodec {
                 documents,
                 Trees.text(tree, "leader"),
                 Trees.number(tree, "term"),
-                BulletinTrees.bulletin(tree.childOrEmpty("bulletin")),
+                AlertLogTrees.alertLog(tree.childOrEmpty("bulletin")),
                 tree.children("departed").stream().map(Element::id).collect(Collectors.toSet()));
     }
 
@@ -65,9 +65,9 @@ public final class StateCodec {
                 "up",
                 Trees.flag(session.up()),
                 "barred",
-                Trees.flag(session.barred()),
+                Trees.flag(session.withRevoked()),
                 "bars",
-                Integer.toString(session.bars()),
+                Integer.toString(session.revocations()),
                 "last",
                 Long.toString(session.lastResult()));
     }

@@ -21,9 +21,9 @@ public final class StateMachine {
         return apply(state, command, 0);
     }
 
-    /** Applies a command. @param givenMs the submission time, in milliseconds since the epoch; 0 if unknown */
-    public static Applied apply(ClusterState known, Command command, long givenMs) {
-        ClusterState state = founded(known, command);
+    /** Applies a command. @param submittedMs the submission time, in milliseconds since the epoch; 0 if unknown */
+    public static Applied apply(ClusterState known, Command command, long submittedMs) {
+        ClusterState state = initialized(known, command);
         Applied applied = applied(state, command);
         ClusterState changed =
                 switch (command) {
@@ -31,70 +31,70 @@ public final class StateMachine {
                             Command.ChangeMembership _,
                             Command.NodeUp _,
                             Command.SetAttribute _ ->
-                            Watchdogs.told(applied.state());
+                            Watchdogs.withHaveWatchdog(applied.state());
                     default -> applied.state();
                 };
         return applied.reply() instanceof Reply.Refused
                 ? new Applied(changed, applied.reply())
-                : new Applied(Alertable.noted(state, command, changed, givenMs), applied.reply());
+                : new Applied(AlertRecorder.record(state, command, changed, submittedMs), applied.reply());
     }
 
     /** Initializes the state from the first leader's member list, so that it is the same on every node whatever membership the node started with. */
-    private static ClusterState founded(ClusterState known, Command command) {
-        Membership founders =
-                command instanceof Command.TakeOffice office ? office.founders() : null;
-        return known.term() == 0 && founders != null ? ClusterState.initial(founders) : known;
+    private static ClusterState initialized(ClusterState known, Command command) {
+        Membership initialMembers =
+                command instanceof Command.BecomeLeader become ? become.initialMembers() : null;
+        return known.term() == 0 && initialMembers != null ? ClusterState.initial(initialMembers) : known;
     }
 
     private static Applied applied(ClusterState state, Command command) {
         return switch (command) {
             case Command.ReplaceConfiguration replace -> replace(state, replace);
             case Command.ChangeMembership change -> members(state, change);
-            case Command.TakeOffice office -> office(state, office);
+            case Command.BecomeLeader become -> becomeLeader(state, become);
             case Command.NodeUp up -> nodeUp(state, up);
-            case Command.BarSession bar -> bar(state, bar);
+            case Command.RevokeSession revoke -> revokeSession(state, revoke);
             case Command.NodeDown down -> nodeDown(state, down);
             case Command.RequestShutdown leave ->
                     setAttribute(
                             state, leave.node(), "shutdown", Long.toString(leave.atMs() / 1000));
-            case Command.GiveOrders give -> orders(state, give);
+            case Command.DispatchOperations dispatch -> dispatchOperations(state, dispatch);
             case Command.RecordResults record -> Results.record(state, record);
-            case Command.ExpireOrder expire -> Results.expire(state, expire);
+            case Command.ExpireOperation expire -> Results.expire(state, expire);
             case Command.SetAttribute set ->
                     state.session(set.node()) == null
                             ? refused(state, "node '" + set.node() + "' has not joined the cluster")
-                            : done(
+                            : accepted(
                                     state.withNode(
                                             set.node(),
                                             node ->
                                                     Cibs.withTransient(
                                                             node, set.name(), set.value())));
-            case Command.CleanUp clean -> done(CleanUps.clean(state, clean));
+            case Command.CleanUp clean -> accepted(CleanUps.clean(state, clean));
             case Command.ClearFailures clear ->
-                    done(
+                    accepted(
                             state.withNode(
                                     clear.node(),
                                     node ->
                                             Histories.withoutFailures(
                                                     node, clear.resource()::equals, null)));
             case Command.ForgetResource forget ->
-                    done(
+                    accepted(
                             state.withNode(
                                     forget.node(),
-                                    node -> Histories.forgotten(node, forget.resource()::equals)));
+                                    node -> Histories.withoutResources(node, forget.resource()::equals)));
             case Command.RecordFencing record -> recordFencing(state, record);
-            case Command.SetTicket ticket -> done(ticket(state, ticket));
+            case Command.SetTicket ticket -> accepted(ticket(state, ticket));
             case Command.PutDocument document -> document(state, document);
-            case Command.AlertsTold _ -> done(state);
+            case Command.AlertsDelivered _ -> accepted(state);
         };
     }
 
-    static Applied done(ClusterState state) {
+    static Applied accepted(ClusterState state) {
         return new Applied(state, new Reply.Accepted(state.version()));
     }
 
-    static Applied refused(ClusterState state, String why) {
-        return new Applied(state, new Reply.Refused(why));
+    static Applied refused(ClusterState state, String reason) {
+        return new Applied(state, new Reply.Refused(reason));
     }
 
     private static Applied replace(ClusterState state, Command.ReplaceConfiguration replace) {
@@ -106,19 +106,19 @@ public final class StateMachine {
                     "the configuration was changed concurrently: its version is %s, not %s"
                             .formatted(version, expected));
         }
-        List<String> unsound = SafetySettings.of(replace.configuration()).problems();
-        if (!unsound.isEmpty()) {
-            return refused(state, String.join("; ", unsound));
+        List<String> errors = SafetySettings.of(replace.configuration()).problems();
+        if (!errors.isEmpty()) {
+            return refused(state, String.join("; ", errors));
         }
         Element cib =
-                Cibs.advanced(
+                Cibs.withNextEpoch(
                         state.cib()
                                 .withChanged(
                                         child -> child.is("configuration"),
                                         replace.configuration(),
                                         _ -> replace.configuration()));
         // An imported or hand-written configuration lacks the properties that the leader sets.
-        ClusterState changed = state.with(Cibs.lookedAfterHere(cib));
+        ClusterState changed = state.with(Cibs.withLeaderProperties(cib));
         List<ConfigurationVersion> history = new ArrayList<>(state.history());
         history.add(
                 new ConfigurationVersion(
@@ -127,7 +127,7 @@ public final class StateMachine {
                         replace.author(),
                         replace.comment(),
                         replace.configuration()));
-        return done(changed.withHistory(newest(history, ClusterState.MAX_HISTORY)));
+        return accepted(changed.withHistory(newest(history, ClusterState.MAX_HISTORY)));
     }
 
     private static <T> List<T> newest(List<T> all, int count) {
@@ -135,16 +135,16 @@ public final class StateMachine {
     }
 
     private static Applied members(ClusterState state, Command.ChangeMembership change) {
-        Membership known = change.known();
+        Membership known = change.expected();
         if (known != null && !known.equals(state.membership())) {
             return refused(
                     state,
                     "the membership was changed concurrently; review it and try again");
         }
         return change.membership()
-                .refusal()
-                .map(why -> refused(state, why))
-                .orElseGet(() -> done(membership(state, change.membership())));
+                .validationError()
+                .map(reason -> refused(state, reason))
+                .orElseGet(() -> accepted(membership(state, change.membership())));
     }
 
     private static ClusterState membership(ClusterState state, Membership membership) {
@@ -169,18 +169,18 @@ public final class StateMachine {
                                                                 && gone.test(
                                                                         child.attribute(
                                                                                 "uname", ""))));
-        List<PendingOrder> pending = new ArrayList<>(state.pending());
-        pending.removeIf(order -> gone.test(order.node()));
-        return state.with(Cibs.advanced(cib)).with(membership).withPending(pending);
+        List<PendingRequest> pending = new ArrayList<>(state.pending());
+        pending.removeIf(request -> gone.test(request.node()));
+        return state.with(Cibs.withNextEpoch(cib)).with(membership).withPending(pending);
     }
 
-    private static Applied office(ClusterState state, Command.TakeOffice office) {
-        if (office.term() < state.term()) {
-            return refused(state, "term " + office.term() + " has ended");
+    private static Applied becomeLeader(ClusterState state, Command.BecomeLeader become) {
+        if (become.term() < state.term()) {
+            return refused(state, "term " + become.term() + " has ended");
         }
-        String id = Cibs.nodeId(state.cib(), state.membership(), office.node());
+        String id = Cibs.nodeId(state.cib(), state.membership(), become.node());
         Element cib = state.cib().with("have-quorum", "1").with("dc-uuid", id);
-        return done(state.with(Cibs.counted(cib)).ledBy(office.node(), office.term()));
+        return accepted(state.with(Cibs.withNextUpdate(cib)).withLeader(become.node(), become.term()));
     }
 
     private static Applied nodeUp(ClusterState state, Command.NodeUp up) {
@@ -189,18 +189,18 @@ public final class StateMachine {
         }
         NodeSession known = state.session(up.node());
         if (known != null && known.up() && known.incarnation().equals(up.incarnation())) {
-            return done(state);
+            return accepted(state);
         }
         long number = known == null ? 1 : known.number() + 1;
         ClusterState changed =
-                withoutOrders(state, up.node())
+                withoutPending(state, up.node())
                         .withSession(
                                 up.node(),
                                 new NodeSession(number, up.incarnation(), true, false, 0, 0));
         if (!state.membership().find(up.node()).filter(Member::runsResources).isPresent()) {
-            return done(changed);
+            return accepted(changed);
         }
-        return done(
+        return accepted(
                 changed.withNode(
                         up.node(),
                         node -> {
@@ -224,18 +224,18 @@ public final class StateMachine {
                         }));
     }
 
-    private static ClusterState withoutOrders(ClusterState state, String node) {
-        List<PendingOrder> pending = new ArrayList<>(state.pending());
-        pending.removeIf(order -> order.node().equals(node));
+    private static ClusterState withoutPending(ClusterState state, String node) {
+        List<PendingRequest> pending = new ArrayList<>(state.pending());
+        pending.removeIf(request -> request.node().equals(node));
         return state.withPending(pending);
     }
 
-    private static Applied bar(ClusterState state, Command.BarSession bar) {
-        NodeSession session = state.session(bar.node());
-        if (session == null || session.number() != bar.session() || !session.up()) {
-            return refused(state, "that session of '" + bar.node() + "' has already ended");
+    private static Applied revokeSession(ClusterState state, Command.RevokeSession revoke) {
+        NodeSession session = state.session(revoke.node());
+        if (session == null || session.number() != revoke.session() || !session.up()) {
+            return refused(state, "that session of '" + revoke.node() + "' has already ended");
         }
-        return done(state.withSession(bar.node(), session.barred(bar.barred())));
+        return accepted(state.withSession(revoke.node(), session.withRevoked(revoke.revoked())));
     }
 
     private static Applied nodeDown(ClusterState state, Command.NodeDown down) {
@@ -244,11 +244,11 @@ public final class StateMachine {
             return refused(state, "that session of '" + down.node() + "' has already ended");
         }
         ClusterState changed =
-                withoutOrders(state, down.node()).withSession(down.node(), session.gone());
+                withoutPending(state, down.node()).withSession(down.node(), session.ended());
         if (!state.membership().find(down.node()).filter(Member::runsResources).isPresent()) {
-            return done(changed);
+            return accepted(changed);
         }
-        return done(
+        return accepted(
                 changed.withNode(
                         down.node(),
                         node ->
@@ -263,22 +263,22 @@ public final class StateMachine {
     private static Applied setAttribute(
             ClusterState state, String node, String name, String value) {
         return state.isUp(node)
-                ? done(state.withNode(node, known -> Cibs.withTransient(known, name, value)))
+                ? accepted(state.withNode(node, known -> Cibs.withTransient(known, name, value)))
                 : refused(state, "'" + node + "' is not online");
     }
 
-    private static Applied orders(ClusterState state, Command.GiveOrders give) {
-        if (give.term() != state.term()) {
-            return refused(state, "term " + give.term() + " has ended");
+    private static Applied dispatchOperations(ClusterState state, Command.DispatchOperations dispatch) {
+        if (dispatch.term() != state.term()) {
+            return refused(state, "term " + dispatch.term() + " has ended");
         }
-        List<PendingOrder> pending = new ArrayList<>(state.pending());
-        for (PendingOrder order : give.orders()) {
-            NodeSession session = state.session(order.node());
-            if (session != null && session.up() && session.number() == order.session()) {
-                pending.add(order);
+        List<PendingRequest> pending = new ArrayList<>(state.pending());
+        for (PendingRequest request : dispatch.requests()) {
+            NodeSession session = state.session(request.node());
+            if (session != null && session.up() && session.number() == request.session()) {
+                pending.add(request);
             }
         }
-        return done(state.withPending(pending));
+        return accepted(state.withPending(pending));
     }
 
     /** Records a fencing attempt, unless the node has rejoined since and the result is stale. */
@@ -290,10 +290,10 @@ public final class StateMachine {
         boolean older =
                 record.session() != Command.RecordFencing.ANY_SESSION
                         && record.session() < state.sessionNumber(fencing.target());
-        boolean endsIt = fencing.succeeded() && !fencing.action().equals("on");
-        return (byTime || (older && endsIt)) && state.isUp(fencing.target())
+        boolean endsSession = fencing.succeeded() && !fencing.action().equals("on");
+        return (byTime || (older && endsSession)) && state.isUp(fencing.target())
                 ? refused(state, "'" + fencing.target() + "' has rejoined")
-                : done(fenced(state, fencing));
+                : accepted(fenced(state, fencing));
     }
 
     private static ClusterState fenced(ClusterState state, FencingRecord fencing) {
@@ -312,8 +312,8 @@ public final class StateMachine {
         ClusterState ended =
                 session == null || !session.up()
                         ? changed
-                        : changed.withSession(fencing.target(), session.gone());
-        return withoutOrders(ended, fencing.target()).withNode(fencing.target(), NodeStates::down);
+                        : changed.withSession(fencing.target(), session.ended());
+        return withoutPending(ended, fencing.target()).withNode(fencing.target(), NodeStates::down);
     }
 
     private static ClusterState ticket(ClusterState state, Command.SetTicket ticket) {
@@ -341,7 +341,7 @@ public final class StateMachine {
                                                                         known.with(
                                                                                 ticket.attribute(),
                                                                                 ticket.value()))));
-        return state.with(Cibs.counted(cib));
+        return state.with(Cibs.withNextUpdate(cib));
     }
 
     private static Applied document(ClusterState state, Command.PutDocument put) {
@@ -353,7 +353,7 @@ public final class StateMachine {
                     "'%s' was changed concurrently: its version is %d, not %d"
                             .formatted(put.name(), version, put.expectedVersion()));
         }
-        return done(
+        return accepted(
                 state.withDocument(
                         new StoredDocument(
                                 put.name(),

@@ -14,7 +14,7 @@ final class Transition {
     private enum Status {
         WAITING,
         /** Submitted to the log, or handed to the component that performs it. */
-        GIVEN,
+        DISPATCHED,
         /** An operation request that is committed to the log. */
         COMMITTED,
         DONE,
@@ -25,7 +25,7 @@ final class Transition {
     private final Map<Integer, Step> steps = new LinkedHashMap<>();
     private final Map<Integer, Status> status = new HashMap<>();
     private boolean aborted;
-    private boolean begun;
+    private boolean started;
 
     Transition(long number, List<Step> steps) {
         this.number = number;
@@ -44,8 +44,8 @@ final class Transition {
         aborted = true;
     }
 
-    /** Returns the steps that can start now and marks them as dispatched. Pseudo-actions are completed on the way. @param room the maximum number of steps to return */
-    List<Step> take(int room) {
+    /** Returns the steps that can start now and marks them as dispatched. Pseudo-actions are completed on the way. @param limit the maximum number of steps to return */
+    List<Step> take(int limit) {
         List<Step> taken = new ArrayList<>();
         boolean progress = true;
         while (progress) {
@@ -54,13 +54,13 @@ final class Transition {
                 if (!isReady(step)) {
                     continue;
                 }
-                if (step.what() == Step.What.MOMENT) {
+                if (step.kind() == Step.Kind.PSEUDO) {
                     status.put(step.id(), Status.DONE);
                     progress = true;
-                } else if (taken.size() < room) {
-                    status.put(step.id(), Status.GIVEN);
+                } else if (taken.size() < limit) {
+                    status.put(step.id(), Status.DISPATCHED);
                     taken.add(step);
-                    begun = true;
+                    started = true;
                 }
             }
         }
@@ -68,51 +68,51 @@ final class Transition {
     }
 
     private boolean isReady(Step step) {
-        boolean first = step.priority() >= Scores.INFINITY;
+        boolean urgent = step.priority() >= Scores.INFINITY;
         if (status.get(step.id()) != Status.WAITING
-                || (aborted && step.what() != Step.What.MOMENT && !first)) {
+                || (aborted && step.kind() != Step.Kind.PSEUDO && !urgent)) {
             return false;
         }
         for (int input : step.inputs()) {
             Status before = status.getOrDefault(input, Status.DONE);
-            if (before != Status.DONE && !(first && before == Status.FAILED)) {
+            if (before != Status.DONE && !(urgent && before == Status.FAILED)) {
                 return false;
             }
         }
         return true;
     }
 
-    int given() {
-        return (int) status.keySet().stream().filter(this::isUnderWay).count();
+    int inFlightCount() {
+        return (int) status.keySet().stream().filter(this::isInFlight).count();
     }
 
-    private boolean isUnderWay(int step) {
+    private boolean isInFlight(int step) {
         Status now = status.get(step);
-        return now == Status.GIVEN || now == Status.COMMITTED;
+        return now == Status.DISPATCHED || now == Status.COMMITTED;
     }
 
     /** Records that a step's request is committed. */
     void committed(int step) {
-        status.replace(step, Status.GIVEN, Status.COMMITTED);
+        status.replace(step, Status.DISPATCHED, Status.COMMITTED);
     }
 
     /** Fails the committed steps whose request is no longer pending but produced no result. */
-    void lost(Predicate<Step> answerable) {
+    void failLost(Predicate<Step> stillPending) {
         for (Step step : steps.values()) {
-            if (status.get(step.id()) == Status.COMMITTED && !answerable.test(step)) {
+            if (status.get(step.id()) == Status.COMMITTED && !stillPending.test(step)) {
                 failed(step.id());
             }
         }
     }
 
     /** Returns whether no step is in flight and none can start. */
-    boolean isOver() {
-        return given() == 0 && steps.values().stream().noneMatch(this::isReady);
+    boolean isFinished() {
+        return inFlightCount() == 0 && steps.values().stream().noneMatch(this::isReady);
     }
 
     /** Returns whether any step was dispatched, whatever its result. */
-    boolean wasBegun() {
-        return begun;
+    boolean wasStarted() {
+        return started;
     }
 
     /** Returns whether all steps succeeded. */
@@ -122,7 +122,7 @@ final class Transition {
 
     /** Completes a step. Returns false if it was not in flight. */
     boolean done(int step) {
-        if (!isUnderWay(step)) {
+        if (!isInFlight(step)) {
             return false;
         }
         status.put(step, Status.DONE);
@@ -131,7 +131,7 @@ final class Transition {
 
     /** Fails a step and aborts the transition. */
     void failed(int step) {
-        if (isUnderWay(step)) {
+        if (isInFlight(step)) {
             status.put(step, Status.FAILED);
         }
         aborted = true;
@@ -141,7 +141,7 @@ final class Transition {
     boolean done(Predicate<Step> wanted) {
         boolean any = false;
         for (Step step : steps.values()) {
-            if (isUnderWay(step.id()) && wanted.test(step)) {
+            if (isInFlight(step.id()) && wanted.test(step)) {
                 status.put(step.id(), Status.DONE);
                 any = true;
             }
@@ -152,7 +152,7 @@ final class Transition {
     /** Fails the matching in-flight steps and aborts the transition if there are any. */
     void failed(Predicate<Step> wanted) {
         for (Step step : steps.values()) {
-            if (isUnderWay(step.id()) && wanted.test(step)) {
+            if (isInFlight(step.id()) && wanted.test(step)) {
                 failed(step.id());
             }
         }

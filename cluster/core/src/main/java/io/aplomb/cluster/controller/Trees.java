@@ -81,41 +81,41 @@ final class Trees {
                 (int) number(tree, "store"));
     }
 
-    static Element ofOrder(OperationOrder order) {
+    static Element ofRequest(OperationRequest request) {
         Element tree =
                 element(
                         "order",
                         "term",
-                        Long.toString(order.term()),
+                        Long.toString(request.term()),
                         "transition",
-                        Long.toString(order.transition()),
+                        Long.toString(request.transition()),
                         "step",
-                        Integer.toString(order.step()),
+                        Integer.toString(request.step()),
                         "resource",
-                        order.resource(),
+                        request.resource(),
                         "class",
-                        order.agent().standard(),
+                        request.agent().standard(),
                         "type",
-                        order.agent().type(),
+                        request.agent().type(),
                         "operation",
-                        order.operation(),
+                        request.operation(),
                         "interval",
-                        Long.toString(order.intervalMs()),
+                        Long.toString(request.intervalMs()),
                         "timeout",
-                        Long.toString(order.timeoutMs()),
+                        Long.toString(request.timeoutMs()),
                         "delay",
-                        Long.toString(order.startDelayMs()),
+                        Long.toString(request.startDelayMs()),
                         "expected",
-                        Integer.toString(order.expectedRc()),
+                        Integer.toString(request.expectedRc()),
                         "digest",
-                        order.digest());
-        String provider = order.agent().provider();
+                        request.digest());
+        String provider = request.agent().provider();
         tree = provider == null ? tree : tree.with("provider", provider);
-        return tree.withChild(ofPairs("parameters", order.parameters()));
+        return tree.withChild(ofPairs("parameters", request.parameters()));
     }
 
-    static OperationOrder order(Element tree) {
-        return new OperationOrder(
+    static OperationRequest request(Element tree) {
+        return new OperationRequest(
                 number(tree, "term"),
                 number(tree, "transition"),
                 (int) number(tree, "step"),
@@ -142,7 +142,7 @@ final class Trees {
         return pairs;
     }
 
-    static Element ofPending(PendingOrder pending) {
+    static Element ofPending(PendingRequest pending) {
         return element(
                         "pending",
                         "node",
@@ -151,14 +151,14 @@ final class Trees {
                         Long.toString(pending.session()),
                         "at",
                         Long.toString(pending.atMs()))
-                .withChild(ofOrder(pending.order()));
+                .withChild(ofRequest(pending.request()));
     }
 
-    static PendingOrder pending(Element tree) {
-        return new PendingOrder(
+    static PendingRequest pending(Element tree) {
+        return new PendingRequest(
                 text(tree, "node"),
                 number(tree, "session"),
-                order(tree.childOrEmpty("order")),
+                request(tree.childOrEmpty("order")),
                 number(tree, "at"));
     }
 
@@ -181,12 +181,12 @@ final class Trees {
                         Long.toString(result.ranAtS()),
                         "changed",
                         Long.toString(result.changedAtS()))
-                .withChild(ofOrder(result.order()));
+                .withChild(ofRequest(result.request()));
     }
 
     static OperationResult result(Element tree) {
         return new OperationResult(
-                order(tree.childOrEmpty("order")),
+                request(tree.childOrEmpty("order")),
                 number(tree, "call"),
                 (int) number(tree, "rc"),
                 OperationResult.Status.of((int) number(tree, "status")),

@@ -24,7 +24,7 @@ public final class Watchdogs {
     }
 
     /** Returns the state with {@code have-watchdog} brought up to date. */
-    static ClusterState told(ClusterState state) {
+    static ClusterState withHaveWatchdog(ClusterState state) {
         boolean any = false;
         boolean all = true;
         for (Member member : state.membership().members()) {
@@ -37,13 +37,13 @@ public final class Watchdogs {
         String known = state.property(PROPERTY);
         return value.equals(known == null ? "false" : known)
                 ? state
-                : state.with(Cibs.advanced(Cibs.withProperty(state.cib(), PROPERTY, value)));
+                : state.with(Cibs.withNextEpoch(Cibs.withProperty(state.cib(), PROPERTY, value)));
     }
 
     /** Returns the time after which a lost node is assumed to have been reset by its watchdog device, in milliseconds; empty if the cluster cannot rely on that. A node that freezes its resources keeps feeding its watchdog, so the freeze policy excludes it. */
-    static Optional<Long> goneMs(ClusterState state) {
-        return "freeze".equals(state.property("no-quorum-policy")) && FencingDesk.hasDevices(state)
+    static Optional<Long> resetTimeoutMs(ClusterState state) {
+        return "freeze".equals(state.property("no-quorum-policy")) && FencingCoordinator.hasDevices(state)
                 ? Optional.empty()
-                : SafetySettings.of(state.cib()).settings().gone();
+                : SafetySettings.of(state.cib()).settings().stonithWatchdogTimeoutMs();
     }
 }

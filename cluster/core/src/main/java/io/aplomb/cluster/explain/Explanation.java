@@ -2,7 +2,7 @@ package io.aplomb.cluster.explain;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.Scores;
-import io.aplomb.cluster.schedule.Account;
+import io.aplomb.cluster.schedule.PlacementTrace;
 import io.aplomb.cluster.schedule.Contribution;
 import io.aplomb.cluster.schedule.Decision;
 import io.aplomb.cluster.schedule.Scheduler;
@@ -17,7 +17,7 @@ import java.util.Optional;
 public final class Explanation {
 
     /** Limit on the changes tried, to keep the output readable. */
-    private static final int MOST_CHANGES = 12;
+    private static final int MAX_SUGGESTIONS = 12;
 
     private final Element cib;
     private final OffsetDateTime now;
@@ -36,12 +36,12 @@ public final class Explanation {
     public static Optional<String> of(
             Element cib, OffsetDateTime now, String name, Language language) {
         Explanation explanation = new Explanation(cib, now, language);
-        Optional<Account> account = explanation.decision.account(name);
-        if (account.isPresent()) {
-            explanation.resource(name, account.get());
+        Optional<PlacementTrace> trace = explanation.decision.placementTrace(name);
+        if (trace.isPresent()) {
+            explanation.resource(name, trace.get());
             return Optional.of(explanation.text.toString());
         }
-        for (Account.Machine machine : explanation.decision.machines()) {
+        for (PlacementTrace.NodeState machine : explanation.decision.nodeStates()) {
             if (machine.name().equals(name)) {
                 explanation.node(machine);
                 return Optional.of(explanation.text.toString());
@@ -51,49 +51,49 @@ public final class Explanation {
     }
 
     private void line(String indent, String english, String french) {
-        text.append(indent).append(new Phrase(english, french).in(language)).append('\n');
+        text.append(indent).append(new BilingualText(english, french).in(language)).append('\n');
     }
 
-    private void resource(String name, Account account) {
-        where(name, account);
+    private void resource(String name, PlacementTrace trace) {
+        appendPlacement(name, trace);
         if (!decision.hasQuorum()) {
             line("", "The cluster has no quorum.", "Le cluster n'a pas le quorum.");
         }
-        if (account.wantedStopped()) {
+        if (trace.disabled()) {
             line("", "It is configured to be stopped (target-role).", "Elle doit être arrêtée (target-role).");
         }
-        if (!account.managed()) {
+        if (!trace.managed()) {
             line(
                     "",
                     "It is not managed: the cluster leaves it as it is.",
                     "Elle n'est pas gérée : le cluster la laisse comme elle est.");
         }
-        if (account.blocked()) {
+        if (trace.blocked()) {
             line(
                     "",
                     "It is blocked after a failure: no action is taken until the failure"
  + " is cleaned up.",
                     "Elle est bloquée : après un échec, rien n'est fait avant un nettoyage.");
         }
-        account.places().forEach(place -> place(account, place));
-        changes(name, account);
+        trace.nodeScores().forEach(nodeScore -> appendNodeScore(trace, nodeScore));
+        changes(name, trace);
     }
 
     private static String list(List<String> nodes) {
         return String.join(", ", nodes);
     }
 
-    private void where(String name, Account account) {
-        String next = list(account.next());
-        String now = list(account.now());
-        if (account.next().isEmpty()) {
+    private void appendPlacement(String name, PlacementTrace trace) {
+        String next = list(trace.next());
+        String now = list(trace.now());
+        if (trace.next().isEmpty()) {
             line("", name + " is not running on any node.", name + " ne s'exécute nulle part.");
-        } else if (account.next().equals(account.now())) {
+        } else if (trace.next().equals(trace.now())) {
             line(
                     "",
                     name + " is on " + next + " and stays there.",
                     name + " est sur " + next + " et y reste.");
-        } else if (account.now().isEmpty()) {
+        } else if (trace.now().isEmpty()) {
             line("", name + " starts on " + next + ".", name + " démarre sur " + next + ".");
         } else {
             line(
@@ -103,136 +103,136 @@ public final class Explanation {
         }
     }
 
-    private void place(Account account, Account.Place place) {
-        boolean chosen = account.next().contains(place.machine().name());
-        boolean possible = place.machine().available() && place.score() >= 0;
-        Phrase verdict =
+    private void appendNodeScore(PlacementTrace trace, PlacementTrace.NodeScore nodeScore) {
+        boolean chosen = trace.next().contains(nodeScore.node().name());
+        boolean possible = nodeScore.node().available() && nodeScore.score() >= 0;
+        BilingualText verdict =
                 chosen
-                        ? new Phrase("chosen", "choisi")
+                        ? new BilingualText("chosen", "choisi")
                         : possible
-                                ? new Phrase("possible, not chosen", "possible, non choisi")
-                                : new Phrase("not possible", "impossible");
-        String score = Scores.print(place.score());
+                                ? new BilingualText("possible, not chosen", "possible, non choisi")
+                                : new BilingualText("not possible", "impossible");
+        String score = Scores.print(nodeScore.score());
         line(
                 "  ",
-                place.machine().name() + ": " + verdict.english() + ", score " + score,
-                place.machine().name() + " : " + verdict.french() + ", score " + score);
-        for (Phrase reason : Reasons.of(place)) {
+                nodeScore.node().name() + ": " + verdict.english() + ", score " + score,
+                nodeScore.node().name() + " : " + verdict.french() + ", score " + score);
+        for (BilingualText reason : PlacementReasons.of(nodeScore)) {
             line("    - ", reason.english(), reason.french());
         }
     }
 
     /** Simulates each candidate change and prints those that alter the placement. */
-    private void changes(String name, Account account) {
-        List<Phrase> told = new ArrayList<>();
-        for (Change change : possible(name, account).values()) {
-            Optional<Account> then =
-                    Scheduler.decide(change.effect().apply(cib), now).account(name);
-            then.filter(after -> !after.next().equals(account.next()))
-                    .ifPresent(after -> told.add(outcome(change, after)));
+    private void changes(String name, PlacementTrace trace) {
+        List<BilingualText> outcomes = new ArrayList<>();
+        for (SuggestedChange change : candidateChanges(name, trace).values()) {
+            Optional<PlacementTrace> then =
+                    Scheduler.decide(change.effect().apply(cib), now).placementTrace(name);
+            then.filter(after -> !after.next().equals(trace.next()))
+                    .ifPresent(after -> outcomes.add(outcome(change, after)));
         }
-        if (told.isEmpty()) {
+        if (outcomes.isEmpty()) {
             return;
         }
         line("", "What would change it:", "Ce qui y changerait quelque chose :");
-        told.forEach(each -> line("  - ", each.english(), each.french()));
+        outcomes.forEach(each -> line("  - ", each.english(), each.french()));
     }
 
-    private static Phrase outcome(Change change, Account after) {
+    private static BilingualText outcome(SuggestedChange change, PlacementTrace after) {
         String next = list(after.next());
-        return new Phrase(
-                change.done().english()
+        return new BilingualText(
+                change.description().english()
                         + (next.isEmpty() ? " it would stop" : " it would be on " + next)
                         + ": "
                         + change.command(),
-                change.done().french()
+                change.description().french()
                         + (next.isEmpty() ? " elle s'arrêterait" : " elle serait sur " + next)
                         + " : "
                         + change.command());
     }
 
     /** Returns the candidate changes, keyed by command to remove duplicates. */
-    private static Map<String, Change> possible(String name, Account account) {
-        List<Change> all = new ArrayList<>();
-        if (account.wantedStopped()) {
-            all.add(Change.started(name));
+    private static Map<String, SuggestedChange> candidateChanges(String name, PlacementTrace trace) {
+        List<SuggestedChange> all = new ArrayList<>();
+        if (trace.disabled()) {
+            all.add(SuggestedChange.started(name));
         }
-        if (!account.managed()) {
-            all.add(Change.managed(name));
+        if (!trace.managed()) {
+            all.add(SuggestedChange.managed(name));
         }
-        for (Account.Place place : account.places()) {
-            String node = place.machine().name();
-            if (place.machine().standby() && !place.machine().pending()) {
-                all.add(Change.unstandby(node));
+        for (PlacementTrace.NodeScore nodeScore : trace.nodeScores()) {
+            String node = nodeScore.node().name();
+            if (nodeScore.node().standby() && !nodeScore.node().pending()) {
+                all.add(SuggestedChange.unstandby(node));
             }
-            if (place.machine().maintenance()) {
-                all.add(Change.endMaintenance(node));
+            if (nodeScore.node().maintenance()) {
+                all.add(SuggestedChange.endMaintenance(node));
             }
-            place.contributions().forEach(each -> undo(each, node).ifPresent(all::add));
+            nodeScore.contributions().forEach(each -> undo(each, node).ifPresent(all::add));
         }
-        Map<String, Change> byCommand = new LinkedHashMap<>();
-        for (Change change : all) {
-            if (byCommand.size() < MOST_CHANGES) {
+        Map<String, SuggestedChange> byCommand = new LinkedHashMap<>();
+        for (SuggestedChange change : all) {
+            if (byCommand.size() < MAX_SUGGESTIONS) {
                 byCommand.putIfAbsent(change.command(), change);
             }
         }
         return byCommand;
     }
 
-    private static Optional<Change> undo(Contribution each, String node) {
+    private static Optional<SuggestedChange> undo(Contribution each, String node) {
         return switch (each.cause()) {
-            case LOCATION, COLOCATION -> Optional.of(Change.withoutConstraint(each.name()));
+            case LOCATION, COLOCATION -> Optional.of(SuggestedChange.withoutConstraint(each.name()));
             case FAILURES ->
-                    Optional.of(Change.cleanup(each.name().replaceAll(":\\d+$", ""), node));
-            case TICKET -> Optional.of(Change.granted(each.name()));
+                    Optional.of(SuggestedChange.cleanup(each.name().replaceAll(":\\d+$", ""), node));
+            case TICKET -> Optional.of(SuggestedChange.granted(each.name()));
             case HEALTH, STICKINESS, FOLLOWER, CAPACITY, SHUTDOWN_LOCK -> Optional.empty();
         };
     }
 
-    private void node(Account.Machine machine) {
+    private void node(PlacementTrace.NodeState machine) {
         String name = machine.name();
-        List<Phrase> state = Reasons.ofMachine(machine);
+        List<BilingualText> state = PlacementReasons.ofNode(machine);
         if (state.isEmpty()) {
             line("", name + " is online.", name + " est en ligne.");
         } else {
-            Phrase all = Phrase.joined(", ", state);
+            BilingualText all = BilingualText.joined(", ", state);
             line("", name + ": " + all.english() + ".", name + " : " + all.french() + ".");
         }
-        if (!machine.fencedFor().isEmpty()) {
+        if (!machine.fencingReason().isEmpty()) {
             line(
                     "",
-                    "It is fenced: " + machine.fencedFor() + ".",
-                    "Il est isolé (fencing) : " + machine.fencedFor() + ".");
+                    "It is fenced: " + machine.fencingReason() + ".",
+                    "Il est isolé (fencing) : " + machine.fencingReason() + ".");
         }
-        for (Account account : decision.accounts()) {
-            for (Account.Place place : account.places()) {
-                if (place.machine().name().equals(name)) {
-                    onNode(account, place);
+        for (PlacementTrace trace : decision.placementTraces()) {
+            for (PlacementTrace.NodeScore nodeScore : trace.nodeScores()) {
+                if (nodeScore.node().name().equals(name)) {
+                    onNode(trace, nodeScore);
                 }
             }
         }
     }
 
-    private void onNode(Account account, Account.Place place) {
-        boolean now = account.now().contains(place.machine().name());
-        boolean next = account.next().contains(place.machine().name());
-        Phrase what =
+    private void onNode(PlacementTrace trace, PlacementTrace.NodeScore nodeScore) {
+        boolean now = trace.now().contains(nodeScore.node().name());
+        boolean next = trace.next().contains(nodeScore.node().name());
+        BilingualText what =
                 next
                         ? now
-                                ? new Phrase("stays here", "reste ici")
-                                : new Phrase("moves here", "vient ici")
+                                ? new BilingualText("stays here", "reste ici")
+                                : new BilingualText("moves here", "vient ici")
                         : now
-                                ? new Phrase("leaves", "part d'ici")
-                                : place.score() < 0
-                                        ? new Phrase("cannot run here", "ne peut être ici")
-                                        : new Phrase("is elsewhere", "est ailleurs");
-        List<Phrase> reasons = new ArrayList<>(Reasons.of(place));
-        reasons.removeAll(Reasons.ofMachine(place.machine()));
-        Phrase why = Phrase.joined("; ", reasons);
-        boolean silent = reasons.isEmpty();
+                                ? new BilingualText("leaves", "part d'ici")
+                                : nodeScore.score() < 0
+                                        ? new BilingualText("cannot run here", "ne peut être ici")
+                                        : new BilingualText("is elsewhere", "est ailleurs");
+        List<BilingualText> reasons = new ArrayList<>(PlacementReasons.of(nodeScore));
+        reasons.removeAll(PlacementReasons.ofNode(nodeScore.node()));
+        BilingualText why = BilingualText.joined("; ", reasons);
+        boolean noReasons = reasons.isEmpty();
         line(
                 "  ",
-                account.id() + " " + what.english() + (silent ? "" : ": " + why.english()),
-                account.id() + " " + what.french() + (silent ? "" : " : " + why.french()));
+                trace.id() + " " + what.english() + (noReasons ? "" : ": " + why.english()),
+                trace.id() + " " + what.french() + (noReasons ? "" : " : " + why.french()));
     }
 }

@@ -38,7 +38,7 @@ public record FenceConfiguration(
     public List<FenceLevel> levelsFor(String node) {
         Map<String, String> known = attributes.getOrDefault(node, Map.of());
         List<Class<? extends FenceLevel.Target>> kinds =
-                List.of(FenceLevel.Name.class, FenceLevel.Attribute.class, FenceLevel.Names.class);
+                List.of(FenceLevel.Name.class, FenceLevel.Attribute.class, FenceLevel.NamePattern.class);
         for (Class<? extends FenceLevel.Target> kind : kinds) {
             List<FenceLevel> found =
                     levels.stream()
@@ -148,7 +148,7 @@ public record FenceConfiguration(
             return Optional.of(new FenceLevel.Name(name));
         }
         if (pattern != null) {
-            return Optional.of(new FenceLevel.Names(pattern));
+            return Optional.of(new FenceLevel.NamePattern(pattern));
         }
         return attribute == null
                 ? Optional.empty()

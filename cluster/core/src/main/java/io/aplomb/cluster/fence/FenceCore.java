@@ -15,31 +15,31 @@ import org.jspecify.annotations.Nullable;
 public final class FenceCore {
 
     /** How long a device's host list is cached. Listing is slow, and fencing is urgent. */
-    private static final long LIST_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long HOST_LIST_TTL_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** Exit status for a missing agent, as in a shell. */
-    private static final int NOT_THERE = 127;
+    private static final int AGENT_NOT_FOUND = 127;
 
     private final String self;
     private final Map<String, FenceDevice> registered = new LinkedHashMap<>();
     private final Map<String, FenceMetadata> metadata = new HashMap<>();
-    private final Map<String, List<Consumer<Described>>> describing = new HashMap<>();
-    private final Map<String, Listed> lists = new HashMap<>();
+    private final Map<String, List<Consumer<MetadataResult>>> describing = new HashMap<>();
+    private final Map<String, HostList> lists = new HashMap<>();
     private final List<FenceJob> jobs = new ArrayList<>();
-    private final List<FencingRun> orders = new ArrayList<>();
+    private final List<FencingRun> activeRuns = new ArrayList<>();
     private final List<FenceEffect> effects = new ArrayList<>();
     private FenceConfiguration configuration = FenceConfiguration.NONE;
     private long runs;
     private long nowNs;
 
     /** A device's cached host list; empty if the device cannot list its hosts. */
-    private record Listed(FenceDevice device, Optional<List<String>> hosts, long atNs) {}
+    private record HostList(FenceDevice device, Optional<List<String>> hosts, long atNs) {}
 
     /** The result of a metadata request to an agent. */
-    record Described(Optional<FenceMetadata> metadata, String why) {}
+    record MetadataResult(Optional<FenceMetadata> metadata, String reason) {}
 
     /** Whether a device can fence a node and, if not, the reason. */
-    record Eligibility(boolean can, String why) {
+    record Eligibility(boolean can, String reason) {
         static final Eligibility YES = new Eligibility(true, "");
     }
 
@@ -61,23 +61,23 @@ public final class FenceCore {
                 describe(device.agent(), _ -> {});
             }
             case FenceInput.Unregistered(String name) -> registered.remove(name);
-            case FenceInput.Ordered(FenceOrder order, double chance) -> ordered(order, chance);
-            case FenceInput.Asked asked -> asked(asked);
-            case FenceInput.Described(String agent, Optional<FenceMetadata> told, String why) ->
-                    described(agent, new Described(told, why));
-            case FenceInput.Ended(long run, FenceAnswer answer) -> ended(run, answer);
+            case FenceInput.FenceRequested(FenceRequest request, double random) -> onRequest(request, random);
+            case FenceInput.MonitorRequested monitor -> onMonitorRequest(monitor);
+            case FenceInput.Described(String agent, Optional<FenceMetadata> received, String reason) ->
+                    described(agent, new MetadataResult(received, reason));
+            case FenceInput.Ended(long run, FenceAgentResult answer) -> onAgentExit(run, answer);
             case FenceInput.Confirmed(String target) -> confirmed(target);
-            case FenceInput.TimeCame _ -> {
+            case FenceInput.Tick _ -> {
                 // Jobs that are due are started below.
             }
         }
-        begin();
+        startDueJobs();
         List<FenceEffect> result = List.copyOf(effects);
         effects.clear();
         return result;
     }
 
-    /** Returns when the next {@link FenceInput.TimeCame} is due, or {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next {@link FenceInput.Tick} is due, or {@link Long#MAX_VALUE} for never. */
     public long dueNs() {
         return jobs.stream()
                 .filter(job -> !job.isRunning() && job.notBeforeNs > nowNs)
@@ -87,49 +87,49 @@ public final class FenceCore {
     }
 
     /** Returns the requests that have not finished. */
-    public List<FenceOrder> pending() {
-        return orders.stream().map(FencingRun::order).toList();
+    public List<FenceRequest> pending() {
+        return activeRuns.stream().map(FencingRun::request).toList();
     }
 
-    private void ordered(FenceOrder order, double chance) {
-        for (FencingRun other : orders) {
-            if (other.isFor(order.target(), order.action())) {
-                other.join(order);
+    private void onRequest(FenceRequest request, double random) {
+        for (FencingRun other : activeRuns) {
+            if (other.isFor(request.target(), request.action())) {
+                other.join(request);
                 return;
             }
         }
-        FencingRun run = new FencingRun(this, order, chance);
-        orders.add(run);
+        FencingRun run = new FencingRun(this, request, random);
+        activeRuns.add(run);
         run.start();
     }
 
-    void finished(FencingRun run, List<FenceOrder> of, boolean succeeded, String by, String why) {
-        orders.remove(run);
-        of.forEach(order -> effects.add(new FenceEffect.Finished(order, succeeded, by, why)));
+    void finished(FencingRun run, List<FenceRequest> of, boolean succeeded, String by, String reason) {
+        activeRuns.remove(run);
+        of.forEach(request -> effects.add(new FenceEffect.Finished(request, succeeded, by, reason)));
     }
 
     private void confirmed(String target) {
-        for (FencingRun run : List.copyOf(orders)) {
-            if (run.order().target().equalsIgnoreCase(target)) {
+        for (FencingRun run : List.copyOf(activeRuns)) {
+            if (run.request().target().equalsIgnoreCase(target)) {
                 run.confirmed();
             }
         }
     }
 
-    private void asked(FenceInput.Asked asked) {
-        Optional<FenceDevice> device = device(asked.device());
+    private void onMonitorRequest(FenceInput.MonitorRequested monitor) {
+        Optional<FenceDevice> device = device(monitor.device());
         if (device.isEmpty()) {
-            answer(asked.id(), new FenceAnswer(1, false, "", "no such device"));
+            answer(monitor.id(), new FenceAgentResult(1, false, "", "no such device"));
             return;
         }
         describe(
                 device.get().agent(),
                 described -> {
                     if (described.metadata.isEmpty()) {
-                        answer(asked.id(), new FenceAnswer(NOT_THERE, false, "", described.why));
+                        answer(monitor.id(), new FenceAgentResult(AGENT_NOT_FOUND, false, "", described.reason));
                         return;
                     }
-                    long timeoutMs = device.get().timeoutMs("monitor", asked.timeoutMs());
+                    long timeoutMs = device.get().timeoutMs("monitor", monitor.timeoutMs());
                     submit(
                             new FenceJob(
                                     device.get(),
@@ -137,12 +137,12 @@ public final class FenceCore {
                                     null,
                                     timeoutMs,
                                     nowNs,
-                                    answer -> answer(asked.id(), answer)));
+                                    answer -> answer(monitor.id(), answer)));
                 });
     }
 
-    private void answer(String id, FenceAnswer answer) {
-        effects.add(new FenceEffect.Answered(id, answer));
+    private void answer(String id, FenceAgentResult answer) {
+        effects.add(new FenceEffect.MonitorFinished(id, answer));
     }
 
     FenceConfiguration configuration() {
@@ -173,26 +173,26 @@ public final class FenceCore {
     }
 
     /** Passes an agent's metadata to the callback, immediately if cached or else when it arrives. */
-    void describe(String agent, Consumer<Described> then) {
+    void describe(String agent, Consumer<MetadataResult> callback) {
         FenceMetadata known = metadata.get(agent);
         if (known != null) {
-            then.accept(new Described(Optional.of(known), ""));
+            callback.accept(new MetadataResult(Optional.of(known), ""));
             return;
         }
-        List<Consumer<Described>> waiting = describing.get(agent);
+        List<Consumer<MetadataResult>> waiting = describing.get(agent);
         if (waiting == null) {
             waiting = new ArrayList<>();
             describing.put(agent, waiting);
             effects.add(new FenceEffect.Describe(agent));
         }
-        waiting.add(then);
+        waiting.add(callback);
     }
 
-    private void described(String agent, Described told) {
-        told.metadata.ifPresent(known -> metadata.put(agent, known));
-        List<Consumer<Described>> waiting = describing.remove(agent);
+    private void described(String agent, MetadataResult received) {
+        received.metadata.ifPresent(known -> metadata.put(agent, known));
+        List<Consumer<MetadataResult>> waiting = describing.remove(agent);
         if (waiting != null) {
-            waiting.forEach(each -> each.accept(told));
+            waiting.forEach(each -> each.accept(received));
         }
     }
 
@@ -202,12 +202,12 @@ public final class FenceCore {
             FenceMetadata of,
             String target,
             long timeoutMs,
-            Consumer<Eligibility> then) {
+            Consumer<Eligibility> callback) {
         switch (device.hostCheck(of)) {
-            case NONE -> then.accept(Eligibility.YES);
-            case STATIC_LIST -> then.accept(eligible(device.lists(target), "the node is not in its host list"));
-            case DYNAMIC_LIST -> checkList(device, target, timeoutMs, then);
-            case STATUS -> checkStatus(device, target, timeoutMs, then);
+            case NONE -> callback.accept(Eligibility.YES);
+            case STATIC_LIST -> callback.accept(eligible(device.lists(target), "the node is not in its host list"));
+            case DYNAMIC_LIST -> checkList(device, target, timeoutMs, callback);
+            case STATUS -> checkStatus(device, target, timeoutMs, callback);
         }
     }
 
@@ -216,45 +216,45 @@ public final class FenceCore {
     }
 
     private void checkList(
-            FenceDevice device, String target, long timeoutMs, Consumer<Eligibility> then) {
-        Listed listed = lists.get(device.name());
-        if (listed != null && listed.device.equals(device) && nowNs - listed.atNs < LIST_NS) {
-            judge(device, target, listed, timeoutMs, then);
+            FenceDevice device, String target, long timeoutMs, Consumer<Eligibility> callback) {
+        HostList listed = lists.get(device.name());
+        if (listed != null && listed.device.equals(device) && nowNs - listed.atNs < HOST_LIST_TTL_NS) {
+            checkListed(device, target, listed, timeoutMs, callback);
             return;
         }
-        Consumer<FenceAnswer> told =
+        Consumer<FenceAgentResult> received =
                 answer -> {
                     Optional<List<String>> hosts =
                             answer.succeeded()
                                     ? Optional.of(HostNames.list(answer.output()))
                                     : Optional.empty();
-                    Listed now = new Listed(device, hosts, nowNs);
+                    HostList now = new HostList(device, hosts, nowNs);
                     lists.put(device.name(), now);
-                    judge(device, target, now, timeoutMs, then);
+                    checkListed(device, target, now, timeoutMs, callback);
                 };
         submit(
                 new FenceJob(
-                        device, "list", null, device.timeoutMs("list", timeoutMs), nowNs, told));
+                        device, "list", null, device.timeoutMs("list", timeoutMs), nowNs, received));
     }
 
     /** Checks the target against the host list, or queries its status if the device cannot list its hosts. */
-    private void judge(
+    private void checkListed(
             FenceDevice device,
             String target,
-            Listed listed,
+            HostList listed,
             long timeoutMs,
-            Consumer<Eligibility> then) {
+            Consumer<Eligibility> callback) {
         if (listed.hosts.isEmpty()) {
-            checkStatus(device, target, timeoutMs, then);
+            checkStatus(device, target, timeoutMs, callback);
             return;
         }
         String name = device.alias(target).orElse(target);
         boolean can = HostNames.contains(listed.hosts.get(), name);
-        then.accept(eligible(can, "the node is not in its host list"));
+        callback.accept(eligible(can, "the node is not in its host list"));
     }
 
     private void checkStatus(
-            FenceDevice device, String target, long timeoutMs, Consumer<Eligibility> then) {
+            FenceDevice device, String target, long timeoutMs, Consumer<Eligibility> callback) {
         submit(
                 new FenceJob(
                         device,
@@ -263,14 +263,14 @@ public final class FenceCore {
                         device.timeoutMs("status", timeoutMs),
                         nowNs,
                         answer -> {
-                            boolean can = !answer.timedOut() && isState(answer.status());
-                            then.accept(
+                            boolean can = !answer.timedOut() && isPowerState(answer.status());
+                            callback.accept(
                                     eligible(can, "it cannot report the node's status: " + answer.text()));
                         }));
     }
 
     /** Returns whether the exit status is a power state: 0 is on, 2 is off. */
-    private static boolean isState(int status) {
+    private static boolean isPowerState(int status) {
         return status == 0 || status == 2;
     }
 
@@ -286,20 +286,20 @@ public final class FenceCore {
         }
     }
 
-    private void ended(long run, FenceAnswer answer) {
+    private void onAgentExit(long run, FenceAgentResult answer) {
         for (FenceJob job : List.copyOf(jobs)) {
-            if (job.run == run && job.isLast(answer, nowNs)) {
+            if (job.run == run && job.finishAttempt(answer, nowNs)) {
                 jobs.remove(job);
-                job.then.accept(answer);
+                job.callback.accept(answer);
             }
         }
     }
 
     /** Starts the jobs that are due and whose device has capacity, off and reboot actions first. */
-    private void begin() {
+    private void startDueJobs() {
         FenceJob next = nextJob();
         while (next != null) {
-            long leftMs = next.begin(runs, nowNs);
+            long leftMs = next.startAttempt(runs, nowNs);
             FenceMetadata of = metadata.getOrDefault(next.device.agent(), FenceMetadata.NONE);
             effects.add(
                     new FenceEffect.Run(

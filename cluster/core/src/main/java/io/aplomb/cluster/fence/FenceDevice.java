@@ -86,7 +86,7 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
                         arguments.put(name, value);
                     }
                 });
-        arguments.put("action", wordFor(action));
+        arguments.put("action", agentAction(action));
         if (target != null) {
             arguments.put("nodename", target);
             String argument = hostArgument(metadata);
@@ -109,22 +109,22 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
     }
 
     /** Returns the agent action to run. The legacy {@code action} parameter applies only to reboot. */
-    private String wordFor(String action) {
-        String word = parameters.get("pcmk_" + action + "_action");
-        if (word == null && action.equals("reboot")) {
-            word = parameters.get("action");
+    private String agentAction(String action) {
+        String mapped = parameters.get("pcmk_" + action + "_action");
+        if (mapped == null && action.equals("reboot")) {
+            mapped = parameters.get("action");
         }
-        return word == null ? action : word;
+        return mapped == null ? action : mapped;
     }
 
     /** Returns the timeout of an action in milliseconds, or the default if none is configured. */
-    public long timeoutMs(String action, long otherwiseMs) {
+    public long timeoutMs(String action, long defaultMs) {
         long millis = Intervals.timeoutMillis(parameters.get("pcmk_" + action + "_timeout"));
-        return millis > 0 ? millis : otherwiseMs;
+        return millis > 0 ? millis : defaultMs;
     }
 
     /** Returns the maximum number of attempts for an action. */
-    public int tries(String action) {
+    public int maxAttempts(String action) {
         return number("pcmk_" + action + "_retries", DEFAULT_RETRIES, 1);
     }
 
@@ -134,23 +134,23 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         return limit < 0 ? Integer.MAX_VALUE : Math.max(1, limit);
     }
 
-    private int number(String parameter, int otherwise, int least) {
+    private int number(String parameter, int defaultValue, int min) {
         try {
             String text = parameters.get(parameter);
-            return text == null ? otherwise : Math.max(least, Integer.parseInt(text.strip()));
+            return text == null ? defaultValue : Math.max(min, Integer.parseInt(text.strip()));
         } catch (NumberFormatException none) {
-            return otherwise;
+            return defaultValue;
         }
     }
 
-    /** Returns the delay before an off or reboot action, which keeps two nodes from fencing each other. @param chance a random value from 0 to 1 that selects a delay between the base and the maximum */
-    public long delayMs(String action, String target, double chance) {
+    /** Returns the delay before an off or reboot action, which keeps two nodes from fencing each other. @param random a random value from 0 to 1 that selects a delay between the base and the maximum */
+    public long delayMs(String action, String target, double random) {
         if (!List.of("off", "reboot").contains(action)) {
             return 0;
         }
         long base = baseMs(target);
-        long most = Math.max(base, Intervals.millis(parameters.get("pcmk_delay_max")));
-        return base + (long) ((most - base) * chance);
+        long maxMs = Math.max(base, Intervals.millis(parameters.get("pcmk_delay_max")));
+        return base + (long) ((maxMs - base) * random);
     }
 
     private long baseMs(String target) {

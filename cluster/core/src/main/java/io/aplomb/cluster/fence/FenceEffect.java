@@ -22,9 +22,9 @@ public sealed interface FenceEffect {
     record Abort(long run) implements FenceEffect {}
 
     /** Reports that a fencing request finished. @param devices the devices that fenced the node, {@code human} for a manual confirmation, or empty on failure @param reason the reason for the failure; empty on success */
-    record Finished(FenceOrder order, boolean succeeded, String devices, String reason)
+    record Finished(FenceRequest request, boolean succeeded, String devices, String reason)
             implements FenceEffect {}
 
     /** Reports the result of monitoring a device. */
-    record Answered(String id, FenceAnswer answer) implements FenceEffect {}
+    record MonitorFinished(String id, FenceAgentResult result) implements FenceEffect {}
 }

@@ -14,22 +14,22 @@ public sealed interface FenceInput {
     /** A device was stopped on this node. */
     record Unregistered(String name) implements FenceInput {}
 
-    /** A request to fence a node. @param chance a random value from 0 to 1, used for random delays */
-    record Ordered(FenceOrder order, double chance) implements FenceInput {}
+    /** A request to fence a node. @param random a random value from 0 to 1, used for random delays */
+    record FenceRequested(FenceRequest request, double random) implements FenceInput {}
 
     /** A request to monitor a device. @param id identifies the reply */
-    record Asked(String id, String device, long timeoutMs) implements FenceInput {}
+    record MonitorRequested(String id, String device, long timeoutMs) implements FenceInput {}
 
     /** The result of a metadata request; the metadata is empty if the request failed. */
-    record Described(String agent, Optional<FenceMetadata> metadata, String why)
+    record Described(String agent, Optional<FenceMetadata> metadata, String reason)
             implements FenceInput {}
 
     /** An agent run ended. */
-    record Ended(long run, FenceAnswer answer) implements FenceInput {}
+    record Ended(long run, FenceAgentResult result) implements FenceInput {}
 
     /** An operator confirmed that a node is down. */
     record Confirmed(String target) implements FenceInput {}
 
     /** A timer tick. */
-    record TimeCame() implements FenceInput {}
+    record Tick() implements FenceInput {}
 }

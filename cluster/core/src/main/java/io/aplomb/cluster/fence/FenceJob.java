@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 final class FenceJob {
 
     /** Delay before a retry, because the device may be busy. */
-    static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long RETRY_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** No retry is made if less than this fraction of the timeout remains. */
-    private static final double LEFT_FOR_RETRY = 0.3;
+    private static final double MIN_REMAINING_FRACTION = 0.3;
 
     static final long NO_RUN = -1;
 
@@ -19,29 +19,29 @@ final class FenceJob {
     final String action;
     final @Nullable String target;
     final long timeoutMs;
-    final Consumer<FenceAnswer> then;
+    final Consumer<FenceAgentResult> callback;
 
     /** The earliest time for the next attempt. */
     long notBeforeNs;
 
     long run = NO_RUN;
-    int tries;
+    int attempts;
     private long firstStartNs;
 
-    /** Creates a job. @param then receives the result of the final attempt */
+    /** Creates a job. @param callback receives the result of the final attempt */
     FenceJob(
             FenceDevice device,
             String action,
             @Nullable String target,
             long timeoutMs,
             long notBeforeNs,
-            Consumer<FenceAnswer> then) {
+            Consumer<FenceAgentResult> callback) {
         this.device = device;
         this.action = action;
         this.target = target;
         this.timeoutMs = timeoutMs;
         this.notBeforeNs = notBeforeNs;
-        this.then = then;
+        this.callback = callback;
     }
 
     boolean isRunning() {
@@ -54,32 +54,32 @@ final class FenceJob {
     }
 
     /** Starts an attempt and returns its timeout in milliseconds. */
-    long begin(long number, long nowNs) {
-        if (tries == 0) {
+    long startAttempt(long number, long nowNs) {
+        if (attempts == 0) {
             firstStartNs = nowNs;
         }
-        tries++;
+        attempts++;
         run = number;
-        return leftMs(nowNs);
+        return remainingMs(nowNs);
     }
 
     /** Records the result of an attempt and returns whether it is final. If not, schedules a retry. */
-    boolean isLast(FenceAnswer answer, long nowNs) {
+    boolean finishAttempt(FenceAgentResult result, long nowNs) {
         run = NO_RUN;
-        boolean off = action.equals("status") && answer.status() == 2;
+        boolean off = action.equals("status") && result.status() == 2;
         boolean last =
-                answer.succeeded()
+                result.succeeded()
                         || off
-                        || answer.timedOut()
-                        || tries >= device.tries(action)
-                        || leftMs(nowNs + PAUSE_NS) < timeoutMs * LEFT_FOR_RETRY;
+                        || result.timedOut()
+                        || attempts >= device.maxAttempts(action)
+                        || remainingMs(nowNs + RETRY_DELAY_NS) < timeoutMs * MIN_REMAINING_FRACTION;
         if (!last) {
-            notBeforeNs = nowNs + PAUSE_NS;
+            notBeforeNs = nowNs + RETRY_DELAY_NS;
         }
         return last;
     }
 
-    private long leftMs(long nowNs) {
+    private long remainingMs(long nowNs) {
         return timeoutMs - TimeUnit.NANOSECONDS.toMillis(nowNs - firstStartNs);
     }
 }

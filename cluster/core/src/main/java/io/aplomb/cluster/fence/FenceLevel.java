@@ -30,7 +30,7 @@ public record FenceLevel(Target target, int index, List<String> devices) {
     }
 
     /** Selects the nodes whose name contains a match of an extended regular expression. */
-    public record Names(String expression) implements Target {
+    public record NamePattern(String expression) implements Target {
         @Override
         public boolean matches(String node, Map<String, String> attributes) {
             return pattern(expression).map(each -> each.matcher(node).find()).orElse(false);
@@ -39,7 +39,7 @@ public record FenceLevel(Target target, int index, List<String> devices) {
         private static Optional<Pattern> pattern(String expression) {
             try {
                 return Optional.of(Pattern.compile(expression));
-            } catch (PatternSyntaxException wrong) {
+            } catch (PatternSyntaxException invalid) {
                 return Optional.empty();
             }
         }

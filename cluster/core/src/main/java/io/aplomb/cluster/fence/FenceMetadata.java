@@ -36,7 +36,7 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
     }
 
     /** Returns whether the agent can unfence only the node it runs on. */
-    public boolean unfencesItsOwn() {
+    public boolean unfencesOnTargetOnly() {
         Action on = actions.get("on");
         return on != null && on.onTarget();
     }

@@ -25,13 +25,13 @@ final class FencingRun {
     private static final String REBOOT = "reboot";
 
     private final FenceCore core;
-    private final FenceOrder first;
-    private final double chance;
-    private final List<FenceOrder> joined = new ArrayList<>();
+    private final FenceRequest first;
+    private final double random;
+    private final List<FenceRequest> joined = new ArrayList<>();
     private final List<String> reasons = new ArrayList<>();
 
     /** Names of the devices that succeeded, for the fencing history. */
-    private final List<String> acted = new ArrayList<>();
+    private final List<String> succeededDevices = new ArrayList<>();
 
     private List<List<String>> levels = List.of();
     private int level;
@@ -44,14 +44,14 @@ final class FencingRun {
     private boolean ended;
     private @Nullable FenceJob job;
 
-    FencingRun(FenceCore core, FenceOrder order, double chance) {
+    FencingRun(FenceCore core, FenceRequest request, double random) {
         this.core = core;
-        this.first = order;
-        this.chance = chance;
-        joined.add(order);
+        this.first = request;
+        this.random = random;
+        joined.add(request);
     }
 
-    FenceOrder order() {
+    FenceRequest request() {
         return first;
     }
 
@@ -60,8 +60,8 @@ final class FencingRun {
     }
 
     /** Merges a duplicate request into this run, so that the node is fenced only once. */
-    void join(FenceOrder order) {
-        joined.add(order);
+    void join(FenceRequest request) {
+        joined.add(request);
     }
 
     void start() {
@@ -87,24 +87,24 @@ final class FencingRun {
             next();
             return;
         }
-        FenceDevice one = rest.getFirst();
+        FenceDevice fenceDevice = rest.getFirst();
         core.describe(
-                one.agent(),
+                fenceDevice.agent(),
                 described -> {
-                    FenceMetadata of = described.metadata().orElse(FenceMetadata.NONE);
+                    FenceMetadata metadata = described.metadata().orElse(FenceMetadata.NONE);
                     List<FenceDevice> others = rest.subList(1, rest.size());
-                    if (!of.unfences()) {
+                    if (!metadata.unfences()) {
                         unfence(others, required);
                         return;
                     }
                     core.check(
-                            one,
-                            of,
+                            fenceDevice,
+                            metadata,
                             first.target(),
                             first.timeoutMs(),
                             eligible -> {
                                 if (eligible.can()) {
-                                    required.add(one.name());
+                                    required.add(fenceDevice.name());
                                 }
                                 unfence(others, required);
                             });
@@ -130,13 +130,13 @@ final class FencingRun {
         }
         List<String> devices = levels.get(level);
         if (device < devices.size()) {
-            act(devices.get(device));
+            runDevice(devices.get(device));
         } else if (isSplit() && !switchingOn) {
             switchingOn = true;
             device = 0;
             next();
         } else {
-            end(true, String.join(",", acted), "");
+            end(true, String.join(",", succeededDevices), "");
         }
     }
 
@@ -145,111 +145,111 @@ final class FencingRun {
         return first.action().equals(REBOOT) && levels.get(level).size() > 1;
     }
 
-    private void act(String name) {
+    private void runDevice(String name) {
         Optional<FenceDevice> found = core.device(name);
         if (found.isEmpty()) {
             failed(name, "no such device is available to this node");
             return;
         }
-        FenceDevice one = found.get();
+        FenceDevice fenceDevice = found.get();
         core.describe(
-                one.agent(),
+                fenceDevice.agent(),
                 described -> {
                     if (described.metadata().isEmpty()) {
-                        failed(name, described.why());
+                        failed(name, described.reason());
                     } else {
-                        act(one, described.metadata().get());
+                        runDevice(fenceDevice, described.metadata().get());
                     }
                 });
     }
 
-    private void act(FenceDevice one, FenceMetadata of) {
+    private void runDevice(FenceDevice fenceDevice, FenceMetadata metadata) {
         if (ended) {
             return;
         }
         if (switchingOn) {
             // An unfencing device runs "on" when the node rejoins.
-            if (of.supports(ON) && !of.unfences()) {
-                submit(one, ON);
+            if (metadata.supports(ON) && !metadata.unfences()) {
+                submit(fenceDevice, ON);
             } else {
-                succeeded(one);
+                succeeded(fenceDevice);
             }
             return;
         }
         if (first.action().equals(ON)) {
             boolean here = first.target().equalsIgnoreCase(core.self());
-            if (!of.supports(ON) || (of.unfencesItsOwn() && !here)) {
+            if (!metadata.supports(ON) || (metadata.unfencesOnTargetOnly() && !here)) {
                 failed(
-                        one.name(),
-                        of.supports(ON)
+                        fenceDevice.name(),
+                        metadata.supports(ON)
                                 ? "it can run 'on' only on the target node"
                                 : "it does not support 'on'");
                 return;
             }
         }
         core.check(
-                one,
-                of,
+                fenceDevice,
+                metadata,
                 first.target(),
                 first.timeoutMs(),
                 eligible -> {
                     if (eligible.can()) {
-                        submit(one, actionOf(of));
+                        submit(fenceDevice, actionOf(metadata));
                     } else {
-                        failed(one.name(), eligible.why());
+                        failed(fenceDevice.name(), eligible.reason());
                     }
                 });
     }
 
     /** Returns the action to run, substituting off if the reboot is split or unsupported. */
-    private String actionOf(FenceMetadata of) {
-        boolean off = first.action().equals(REBOOT) && (isSplit() || !of.supports(REBOOT));
+    private String actionOf(FenceMetadata metadata) {
+        boolean off = first.action().equals(REBOOT) && (isSplit() || !metadata.supports(REBOOT));
         return off ? OFF : first.action();
     }
 
-    private void submit(FenceDevice one, String action) {
+    private void submit(FenceDevice fenceDevice, String action) {
         if (ended) {
             return;
         }
-        FenceJob begun =
+        FenceJob newJob =
                 new FenceJob(
-                        one,
+                        fenceDevice,
                         action,
                         first.target(),
-                        one.timeoutMs(action, first.timeoutMs()),
-                        core.nowNs() + TimeUnit.MILLISECONDS.toNanos(delayMs(one, action)),
-                        answer -> {
+                        fenceDevice.timeoutMs(action, first.timeoutMs()),
+                        core.nowNs() + TimeUnit.MILLISECONDS.toNanos(delayMs(fenceDevice, action)),
+                        result -> {
                             job = null;
-                            if (answer.succeeded() || switchingOn) {
-                                succeeded(one);
+                            if (result.succeeded() || switchingOn) {
+                                succeeded(fenceDevice);
                             } else {
-                                failed(one.name(), action + ": " + answer.text());
+                                failed(fenceDevice.name(), action + ": " + result.text());
                             }
                         });
-        job = begun;
-        core.submit(begun);
+        job = newJob;
+        core.submit(newJob);
     }
 
-    private long delayMs(FenceDevice one, String action) {
+    private long delayMs(FenceDevice fenceDevice, String action) {
         if (first.delayMs() < 0) {
             return 0;
         }
         long wanted = delayed ? 0 : first.delayMs();
         delayed = true;
-        return wanted + one.delayMs(action, first.target(), chance);
+        return wanted + fenceDevice.delayMs(action, first.target(), random);
     }
 
-    private void succeeded(FenceDevice one) {
-        if (!acted.contains(one.name())) {
-            acted.add(one.name());
+    private void succeeded(FenceDevice fenceDevice) {
+        if (!succeededDevices.contains(fenceDevice.name())) {
+            succeededDevices.add(fenceDevice.name());
         }
         device++;
         next();
     }
 
-    private void failed(String name, String why) {
-        reasons.add(name + ": " + why);
-        acted.clear();
+    private void failed(String name, String failure) {
+        reasons.add(name + ": " + failure);
+        succeededDevices.clear();
         level++;
         device = 0;
         switchingOn = false;
@@ -265,10 +265,10 @@ final class FencingRun {
         return all.toString();
     }
 
-    private void end(boolean succeeded, String by, String why) {
+    private void end(boolean succeeded, String by, String failure) {
         if (!ended) {
             ended = true;
-            core.finished(this, joined, succeeded, by, why);
+            core.finished(this, joined, succeeded, by, failure);
         }
     }
 }

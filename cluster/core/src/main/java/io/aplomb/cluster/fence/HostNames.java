@@ -13,12 +13,12 @@ final class HostNames {
     /** Parses {@code pcmk_host_list} or the output of an agent's {@code list} action ({@code PORT,ALIAS} per line). Tokens are separated by whitespace, commas and semicolons, and end at the first character that is invalid in a name. The plug states "on" and "off" are skipped. */
     static List<String> list(String text) {
         List<String> names = new ArrayList<>();
-        for (String word : text.split("[\\s,;]+")) {
+        for (String token : text.split("[\\s,;]+")) {
             int end = 0;
-            while (end < word.length() && isOfName(word.charAt(end))) {
+            while (end < token.length() && isNameChar(token.charAt(end))) {
                 end++;
             }
-            String name = word.substring(0, end);
+            String name = token.substring(0, end);
             if (!name.isEmpty() && !name.equals("on") && !name.equals("off")) {
                 names.add(name);
             }
@@ -26,7 +26,7 @@ final class HostNames {
         return names;
     }
 
-    private static boolean isOfName(char c) {
+    private static boolean isNameChar(char c) {
         return (c >= 'a' && c <= 'z')
                 || (c >= 'A' && c <= 'Z')
                 || (c >= '0' && c <= '9')
@@ -38,26 +38,26 @@ final class HostNames {
     /** Parses {@code pcmk_host_map} or a per-host {@code pcmk_delay_base}: {@code node1:1;node2:2,3}. A backslash escapes the next character. */
     static Map<String, String> map(String text) {
         Map<String, String> map = new LinkedHashMap<>();
-        StringBuilder word = new StringBuilder();
+        StringBuilder token = new StringBuilder();
         String name = null;
         boolean escaped = false;
         for (char c : (text + ';').toCharArray()) {
             if (escaped) {
-                word.append(c);
+                token.append(c);
                 escaped = false;
             } else if (c == '\\') {
                 escaped = true;
             } else if ((c == ':' || c == '=') && name == null) {
-                name = word.toString();
-                word.setLength(0);
+                name = token.toString();
+                token.setLength(0);
             } else if (c == ';' || Character.isWhitespace(c)) {
-                if (name != null && !name.isEmpty() && !word.isEmpty()) {
-                    map.put(name, word.toString());
+                if (name != null && !name.isEmpty() && !token.isEmpty()) {
+                    map.put(name, token.toString());
                 }
                 name = null;
-                word.setLength(0);
+                token.setLength(0);
             } else {
-                word.append(c);
+                token.append(c);
             }
         }
         return map;

@@ -31,8 +31,8 @@ public record Element(
     }
 
     /** Returns the value of an attribute, or the default if it is absent. */
-    public String attribute(String attribute, String absent) {
-        return attributes.getOrDefault(attribute, absent);
+    public String attribute(String attribute, String defaultValue) {
+        return attributes.getOrDefault(attribute, defaultValue);
     }
 
     /** Returns the {@code id} attribute, or the empty string if it is absent. */

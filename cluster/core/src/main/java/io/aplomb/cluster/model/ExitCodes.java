@@ -5,7 +5,7 @@ public final class ExitCodes {
     private ExitCodes() {}
 
     /** Returns the description of an exit code. Covers OCF Resource Agent API 1.1, section 3.5, and the codes that Pacemaker adds. */
-    public static String meaning(int rc) {
+    public static String describe(int rc) {
         return switch (rc) {
             case 0 -> "ok";
             case 1 -> "error";

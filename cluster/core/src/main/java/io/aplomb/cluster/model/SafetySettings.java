@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties. The guarantee that no resource runs twice depends on these times; docs/internals/safety.md explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param beatMs {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the watchdog device, in seconds @param gone {@code stonith-watchdog-timeout}: time after which a lost node is assumed to have been reset by its watchdog device; empty if the cluster does not rely on watchdog devices */
+/** Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties. The guarantee that no resource runs twice depends on these times; docs/internals/safety.md explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param heartbeatMs {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the watchdog device, in seconds @param stonithWatchdogTimeoutMs {@code stonith-watchdog-timeout}: time after which a lost node is assumed to have been reset by its watchdog device; empty if the cluster does not rely on watchdog devices */
 public record SafetySettings(
         int leaseMs,
         int marginMs,
-        int beatMs,
+        int heartbeatMs,
         int silenceMs,
         int stopMarginMs,
         SelfFencing selfFencing,
         String watchdogDevice,
         int watchdogS,
-        Optional<Long> gone) {
+        Optional<Long> stonithWatchdogTimeoutMs) {
 
     /** Action of a node that fails to stop its resources in time. */
     public enum SelfFencing {
@@ -30,9 +30,9 @@ public record SafetySettings(
     }
 
     /** Parsed settings and the errors found in the properties. @param settings the settings, with the default in place of each invalid value, and all default lease and heartbeat times if those conflict with each other @param problems one message per error; empty if the properties are valid */
-    public record Reading(SafetySettings settings, List<String> problems) {
+    public record ParseResult(SafetySettings settings, List<String> problems) {
         /** Copies the list. */
-        public Reading {
+        public ParseResult {
             problems = List.copyOf(problems);
         }
     }
@@ -42,10 +42,10 @@ public record SafetySettings(
             new SafetySettings(300, 50, 50, 200, 20_000, SelfFencing.NONE, "", 5, Optional.empty());
 
     /** Maximum {@code lease-time}, in milliseconds. */
-    public static final int LONGEST_LEASE_MS = 30_000;
+    public static final int MAX_LEASE_MS = 30_000;
 
     /** Pacemaker's property for the time after which a lost node is assumed to have been reset by its watchdog device. */
-    public static final String WATCHDOG_GONE = "stonith-watchdog-timeout";
+    public static final String STONITH_WATCHDOG_TIMEOUT = "stonith-watchdog-timeout";
 
     /** Names of the properties that this type reads. */
     public static final Set<String> NAMES =
@@ -58,23 +58,23 @@ public record SafetySettings(
                     "self-fencing",
                     "watchdog-device",
                     "watchdog-timeout",
-                    WATCHDOG_GONE);
+                    STONITH_WATCHDOG_TIMEOUT);
 
     private static final int SECOND_MS = 1_000;
     private static final int MINUTE_MS = 60_000;
     private static final int HOUR_MS = 3_600_000;
 
     /** Minimum heartbeats per {@code beat-silence}. With fewer, one lost heartbeat makes a node suspect. */
-    private static final int BEATS_IN_SILENCE = 3;
+    private static final int MIN_HEARTBEATS_PER_SILENCE = 3;
 
     /** Minimum heartbeats per lease. One heartbeat requests a grant and the next returns it, so a grant is up to two intervals old on arrival. One more heartbeat may be lost, and the next must still arrive in time. */
-    private static final int BEATS_IN_LEASE = 4;
+    private static final int MIN_HEARTBEATS_PER_LEASE = 4;
 
     /** The margin must be at least the lease time divided by this, to tolerate differing clock rates. */
-    private static final int CLOCKS = 100;
+    private static final int CLOCK_DRIFT_DIVISOR = 100;
 
     /** Reads the settings from a CIB or from its configuration section. @param tree a {@code cib} or {@code configuration} element */
-    public static Reading of(Element tree) {
+    public static ParseResult of(Element tree) {
         Element configuration = tree.is("cib") ? tree.childOrEmpty("configuration") : tree;
         Map<String, String> properties = new LinkedHashMap<>();
         for (Element set :
@@ -87,13 +87,13 @@ public record SafetySettings(
     }
 
     /** Reads the settings from properties by name, ignoring unrelated properties. */
-    public static Reading of(Map<String, String> properties) {
+    public static ParseResult of(Map<String, String> properties) {
         Reader in = new Reader(properties);
         SafetySettings read =
                 new SafetySettings(
-                        in.ms("lease-time", DEFAULT.leaseMs, 100, LONGEST_LEASE_MS),
+                        in.ms("lease-time", DEFAULT.leaseMs, 100, MAX_LEASE_MS),
                         in.ms("lease-margin", DEFAULT.marginMs, 20, 10 * MINUTE_MS),
-                        in.ms("beat-interval", DEFAULT.beatMs, 10, 5 * SECOND_MS),
+                        in.ms("beat-interval", DEFAULT.heartbeatMs, 10, 5 * SECOND_MS),
                         in.ms("beat-silence", DEFAULT.silenceMs, 50, 30 * SECOND_MS),
                         in.ms("stop-margin", DEFAULT.stopMarginMs, SECOND_MS, HOUR_MS),
                         in.selfFencing(),
@@ -106,43 +106,43 @@ public record SafetySettings(
                                 / SECOND_MS,
                         Optional.empty());
         if (in.problems.isEmpty()) {
-            read.times(in.problems);
+            read.checkTimes(in.problems);
         }
-        SafetySettings whole = read.withGone(in.gone(read));
-        return new Reading(in.problems.isEmpty() ? whole : in.rest(whole), in.problems);
+        SafetySettings complete = read.withStonithWatchdogTimeout(in.stonithWatchdogTimeoutMs(read));
+        return new ParseResult(in.problems.isEmpty() ? complete : in.withConsistentTimes(complete), in.problems);
     }
 
     /** Adds a message for each pair of conflicting times. */
-    private void times(List<String> problems) {
-        if (silenceMs < BEATS_IN_SILENCE * beatMs) {
+    private void checkTimes(List<String> problems) {
+        if (silenceMs < MIN_HEARTBEATS_PER_SILENCE * heartbeatMs) {
             problems.add(
                     "beat-silence (%s) must be at least three times beat-interval (%s)"
-                            .formatted(Spans.text(silenceMs), Spans.text(beatMs)));
+                            .formatted(PropertyDurations.format(silenceMs), PropertyDurations.format(heartbeatMs)));
         }
-        if (leaseMs < BEATS_IN_LEASE * beatMs) {
+        if (leaseMs < MIN_HEARTBEATS_PER_LEASE * heartbeatMs) {
             problems.add(
                     "lease-time (%s) must be at least four times beat-interval (%s)"
-                            .formatted(Spans.text(leaseMs), Spans.text(beatMs)));
+                            .formatted(PropertyDurations.format(leaseMs), PropertyDurations.format(heartbeatMs)));
         }
         if (leaseMs < silenceMs) {
             problems.add(
                     ("lease-time (%s) must not be shorter than beat-silence (%s), or nodes"
  + " stop their resources before another node takes them over")
-                            .formatted(Spans.text(leaseMs), Spans.text(silenceMs)));
+                            .formatted(PropertyDurations.format(leaseMs), PropertyDurations.format(silenceMs)));
         }
-        if (marginMs < leaseMs / CLOCKS) {
+        if (marginMs < leaseMs / CLOCK_DRIFT_DIVISOR) {
             problems.add(
                     ("lease-margin (%s) must be at least a hundredth of lease-time (%s),"
  + " to allow for clock drift")
-                            .formatted(Spans.text(marginMs), Spans.text(leaseMs)));
+                            .formatted(PropertyDurations.format(marginMs), PropertyDurations.format(leaseMs)));
         }
     }
 
-    private SafetySettings withGone(Optional<Long> time) {
+    private SafetySettings withStonithWatchdogTimeout(Optional<Long> time) {
         return new SafetySettings(
                 leaseMs,
                 marginMs,
-                beatMs,
+                heartbeatMs,
                 silenceMs,
                 stopMarginMs,
                 selfFencing,
@@ -152,7 +152,7 @@ public record SafetySettings(
     }
 
     /** Returns how long a resource may still be running on a node after its lease expired, in milliseconds. */
-    public long overdueMs() {
+    public long maxOverrunMs() {
         return stopMarginMs + (long) watchdogS * SECOND_MS;
     }
 
@@ -165,110 +165,110 @@ public record SafetySettings(
             this.properties = properties;
         }
 
-        private String word(String name) {
+        private String value(String name) {
             return properties.getOrDefault(name, "").strip();
         }
 
-        int ms(String name, int standard, int least, int most) {
-            String word = word(name);
-            if (word.isEmpty()) {
-                return standard;
+        int ms(String name, int defaultMs, int minMs, int maxMs) {
+            String value = value(name);
+            if (value.isEmpty()) {
+                return defaultMs;
             }
-            Optional<Long> ms = Spans.ms(word);
-            if (ms.isEmpty() || ms.get() < least || ms.get() > most) {
+            Optional<Long> ms = PropertyDurations.ms(value);
+            if (ms.isEmpty() || ms.get() < minMs || ms.get() > maxMs) {
                 problems.add(
                         "'%s' is not a valid %s value, use %s to %s (e.g. %s)"
                                 .formatted(
-                                        word,
+                                        value,
                                         name,
-                                        Spans.text(least),
-                                        Spans.text(most),
-                                        Spans.text(standard)));
-                return standard;
+                                        PropertyDurations.format(minMs),
+                                        PropertyDurations.format(maxMs),
+                                        PropertyDurations.format(defaultMs)));
+                return defaultMs;
             }
             return Math.toIntExact(ms.get());
         }
 
         SelfFencing selfFencing() {
-            String word = word("self-fencing");
-            return switch (word) {
+            String value = value("self-fencing");
+            return switch (value) {
                 case "", "none" -> SelfFencing.NONE;
                 case "reset" -> SelfFencing.RESET;
                 case "off" -> SelfFencing.OFF;
                 default -> {
                     problems.add(
                             "'%s' is not a valid self-fencing value, use 'none', 'off', 'reset'"
-                                    .formatted(word));
+                                    .formatted(value));
                     yield SelfFencing.NONE;
                 }
             };
         }
 
         String device() {
-            String word = word("watchdog-device");
-            if (word.isEmpty() || word.startsWith("/")) {
-                return word;
+            String value = value("watchdog-device");
+            if (value.isEmpty() || value.startsWith("/")) {
+                return value;
             }
             problems.add(
                     "'%s' is not a valid watchdog-device value, use the path of a device (e.g. /dev/watchdog0)"
-                            .formatted(word));
+                            .formatted(value));
             return "";
         }
 
         /** Parses {@code stonith-watchdog-timeout}. A negative value selects the minimum safe time plus one more watchdog timeout. */
-        Optional<Long> gone(SafetySettings read) {
-            String word = word(WATCHDOG_GONE);
-            boolean automatic = word.matches("-\\d+[a-z]*");
-            Optional<Long> ms = automatic ? Optional.of(-1L) : Spans.ms(word);
-            if (word.isEmpty() || ms.filter(time -> time == 0).isPresent()) {
+        Optional<Long> stonithWatchdogTimeoutMs(SafetySettings read) {
+            String value = value(STONITH_WATCHDOG_TIMEOUT);
+            boolean automatic = value.matches("-\\d+[a-z]*");
+            Optional<Long> ms = automatic ? Optional.of(-1L) : PropertyDurations.ms(value);
+            if (value.isEmpty() || ms.filter(time -> time == 0).isPresent()) {
                 return Optional.empty();
             }
             if (ms.isEmpty()) {
                 problems.add(
                         "'%s' is not a valid %s value, use time interval (e.g. 1, 2s, 3m, 4h, ...)"
-                                .formatted(word, WATCHDOG_GONE));
+                                .formatted(value, STONITH_WATCHDOG_TIMEOUT));
                 return Optional.empty();
             }
             if (read.watchdogDevice.isEmpty()) {
                 problems.add(
-                        WATCHDOG_GONE
+                        STONITH_WATCHDOG_TIMEOUT
                                 + " can only be unset or set to 0 while no watchdog is used: set"
                                 + " watchdog-device, too (e.g. watchdog-device=/dev/watchdog0)");
                 return Optional.empty();
             }
             if (automatic) {
-                return Optional.of(read.overdueMs() + (long) read.watchdogS * SECOND_MS);
+                return Optional.of(read.maxOverrunMs() + (long) read.watchdogS * SECOND_MS);
             }
-            if (ms.get() <= read.overdueMs()) {
+            if (ms.get() <= read.maxOverrunMs()) {
                 problems.add(
                         ("%s (%s) must be longer than stop-margin and watchdog-timeout"
  + " together (%s): an isolated node may keep running resources for that"
  + " long")
                                 .formatted(
-                                        WATCHDOG_GONE,
-                                        Spans.text(ms.get()),
-                                        Spans.text(read.overdueMs())));
+                                        STONITH_WATCHDOG_TIMEOUT,
+                                        PropertyDurations.format(ms.get()),
+                                        PropertyDurations.format(read.maxOverrunMs())));
                 return Optional.empty();
             }
             return ms;
         }
 
         /** Resets the lease and heartbeat times to their defaults if they conflict. */
-        SafetySettings rest(SafetySettings read) {
-            List<String> clashes = new ArrayList<>();
-            read.times(clashes);
-            return clashes.isEmpty()
+        SafetySettings withConsistentTimes(SafetySettings read) {
+            List<String> conflicts = new ArrayList<>();
+            read.checkTimes(conflicts);
+            return conflicts.isEmpty()
                     ? read
                     : new SafetySettings(
                             DEFAULT.leaseMs,
                             DEFAULT.marginMs,
-                            DEFAULT.beatMs,
+                            DEFAULT.heartbeatMs,
                             DEFAULT.silenceMs,
                             read.stopMarginMs,
                             read.selfFencing,
                             read.watchdogDevice,
                             read.watchdogS,
-                            read.gone);
+                            read.stonithWatchdogTimeoutMs);
         }
     }
 }

@@ -14,24 +14,24 @@ final class AgentCommands {
 
     private AgentCommands() {}
 
-    private static List<String> sortedIgnoringCase(Set<String> words) {
-        List<String> sorted = new ArrayList<>(words);
+    private static List<String> sortedIgnoringCase(Set<String> values) {
+        List<String> sorted = new ArrayList<>(values);
         sorted.sort(
-                Comparator.comparing((String word) -> word.toLowerCase(Locale.ROOT))
+                Comparator.comparing((String value) -> value.toLowerCase(Locale.ROOT))
                         .thenComparing(Comparator.naturalOrder()));
         return sorted;
     }
 
-    private static PcsAnswer listed(List<String> words, Call call) {
+    private static PcsResult listed(List<String> values, Invocation call) {
         return call.printed(
                 call.options().outputFormat("text", "json").equals("json")
-                        ? Json.text(words) + "\n"
-                        : String.join("\n", words) + "\n");
+                        ? PcsJson.text(values) + "\n"
+                        : String.join("\n", values) + "\n");
     }
 
-    static PcsAnswer standards(Call call) {
+    static PcsResult standards(Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         Set<String> standards = new LinkedHashSet<>();
         AgentName.all(call.agents()).forEach(agent -> standards.add(agent.standard()));
         if (standards.isEmpty()) {
@@ -40,9 +40,9 @@ final class AgentCommands {
         return listed(sortedIgnoringCase(standards), call);
     }
 
-    static PcsAnswer providers(Call call) {
+    static PcsResult providers(Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         Set<String> providers = new LinkedHashSet<>();
         for (AgentName agent : AgentName.all(call.agents())) {
             if (agent.isOcf()) {
@@ -55,10 +55,10 @@ final class AgentCommands {
         return listed(sortedIgnoringCase(providers), call);
     }
 
-    static PcsAnswer agents(Call call) {
+    static PcsResult agents(Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, 1);
-        String wanted = call.words().isEmpty() ? "" : call.word(0) + ":";
+        call.expectArgs(0, 1);
+        String wanted = call.args().isEmpty() ? "" : call.arg(0) + ":";
         Set<String> types = new LinkedHashSet<>();
         for (AgentName agent : AgentName.all(call.agents())) {
             if (agent.full().startsWith(wanted) && !(wanted.isEmpty() && agent.isStonith())) {
@@ -67,15 +67,15 @@ final class AgentCommands {
         }
         if (types.isEmpty()) {
             throw InvalidCommand.because(
-                    "No agents found" + (wanted.isEmpty() ? "" : " for " + call.word(0)));
+                    "No agents found" + (wanted.isEmpty() ? "" : " for " + call.arg(0)));
         }
         return listed(sortedIgnoringCase(types), call);
     }
 
-    static PcsAnswer list(Call call) {
+    static PcsResult list(Invocation call) {
         call.options().only("--nodesc", "--output-format");
-        call.expectWords(0, 1);
-        String filter = call.words().isEmpty() ? "" : call.word(0).toLowerCase(Locale.ROOT);
+        call.expectArgs(0, 1);
+        String filter = call.args().isEmpty() ? "" : call.arg(0).toLowerCase(Locale.ROOT);
         boolean described = !call.options().has("--nodesc");
         Set<String> names = new TreeSet<>();
         for (AgentName agent : AgentName.all(call.agents())) {
@@ -109,14 +109,14 @@ final class AgentCommands {
         return description.isEmpty() ? name : name + " - " + description;
     }
 
-    static PcsAnswer describe(Call call) {
+    static PcsResult describe(Invocation call) {
         call.options().only("--full");
-        call.expectWords(1, 1);
-        String given = call.word(0);
+        call.expectArgs(1, 1);
+        String requested = call.arg(0);
         AgentName name =
-                given.contains(":")
-                        ? ResourceAgents.name(given, call)
-                        : AgentName.guess(given, call.agents(), call.reports());
+                requested.contains(":")
+                        ? ResourceAgents.name(requested, call)
+                        : AgentName.guess(requested, call.agents(), call.reports());
         if (name.isStonith()) {
             call.reports()
                     .deprecation(
@@ -126,18 +126,18 @@ final class AgentCommands {
     }
 
     /** Prints the description of a resource or fence agent. */
-    static PcsAnswer describe(AgentName name, Call call) {
+    static PcsResult describe(AgentName name, Invocation call) {
         return switch (call.agents().lookup(name.full())) {
             case AgentCatalog.Found found ->
                     call.printed(text(name, found.metadata(), call.options().has("--full"), call));
             case AgentCatalog.Absent absent ->
-                    throw InvalidCommand.because(ResourceAgents.absence(name, absent))
+                    throw InvalidCommand.because(ResourceAgents.notInstalledMessage(name, absent))
                             .withReport(Reports.UNABLE);
         };
     }
 
-    private static String text(AgentName name, AgentMetadata given, boolean full, Call call) {
-        AgentMetadata agent = AgentParameters.complete(name, given);
+    private static String text(AgentName name, AgentMetadata requested, boolean full, Invocation call) {
+        AgentMetadata agent = AgentParameters.complete(name, requested);
         List<String> lines = new ArrayList<>();
         lines.add(heading(name.isStonith() ? name.type() : name.full(), agent));
         if (!agent.longDescription().isBlank()) {
@@ -182,7 +182,7 @@ final class AgentCommands {
         if (parameter.required()) {
             title.append(" (required)");
         }
-        if (parameter.uniqueGroup().startsWith(AgentMetadata.Parameter.ALONE)) {
+        if (parameter.uniqueGroup().startsWith(AgentMetadata.Parameter.SINGLE_GROUP_PREFIX)) {
             title.append(" (unique)");
         } else if (!parameter.uniqueGroup().isEmpty()) {
             title.append(" (unique group: ").append(parameter.uniqueGroup()).append(')');

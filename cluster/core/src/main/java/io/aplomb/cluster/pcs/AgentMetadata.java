@@ -21,7 +21,7 @@ public record AgentMetadata(
         actions = List.copyOf(actions);
     }
 
-    /** An agent parameter. @param defaultValue empty if the agent specifies none @param type {@code string}, {@code boolean}, {@code integer}, {@code select} ... @param choices the values of a select; otherwise empty @param advanced whether it is shown only on request @param deprecatedBy the names of its replacements @param deprecation the reason for the deprecation; may be empty @param uniqueGroup the group of parameters whose combined values must be unique among resources of this type; empty for none. For an individually unique parameter, {@link #ALONE} followed by its name */
+    /** An agent parameter. @param defaultValue empty if the agent specifies none @param type {@code string}, {@code boolean}, {@code integer}, {@code select} ... @param choices the values of a select; otherwise empty @param advanced whether it is shown only on request @param deprecatedBy the names of its replacements @param deprecation the reason for the deprecation; may be empty @param uniqueGroup the group of parameters whose combined values must be unique among resources of this type; empty for none. For an individually unique parameter, {@link #SINGLE_GROUP_PREFIX} followed by its name */
     public record Parameter(
             String name,
             String shortDescription,
@@ -37,7 +37,7 @@ public record AgentMetadata(
             String uniqueGroup) {
 
         /** Prefix of the group name of an individually unique parameter. */
-        public static final String ALONE = "__pcs_unique_group_";
+        public static final String SINGLE_GROUP_PREFIX = "__pcs_unique_group_";
 
         /** Copies the lists. */
         public Parameter {

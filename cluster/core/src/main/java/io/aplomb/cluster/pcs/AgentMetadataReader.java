@@ -146,7 +146,7 @@ public final class AgentMetadataReader {
                 node.isSet("deprecated"),
                 List.copyOf(replacedBy),
                 "",
-                node.isSet("unique") ? AgentMetadata.Parameter.ALONE + nameOf(node) : "");
+                node.isSet("unique") ? AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + nameOf(node) : "");
     }
 
     private static AgentMetadata.Parameter parameter(

@@ -82,17 +82,17 @@ final class AgentParameters {
     }
 
     /** Validates the parameters of a new resource. */
-    void checkNew(Map<String, String> given, CibEdit cib) {
-        Validation.notEmpty(given, reports);
-        checkNames(given.keySet());
-        checkRequired(given.keySet(), List.of());
-        checkDeprecated(given.keySet());
-        checkAction(given);
-        checkUnique(given, cib, "");
+    void checkNew(Map<String, String> supplied, CibEdit cib) {
+        Validation.notEmpty(supplied, reports);
+        checkNames(supplied.keySet());
+        checkRequired(supplied.keySet(), List.of());
+        checkDeprecated(supplied.keySet());
+        checkAction(supplied);
+        checkUnique(supplied, cib, "");
     }
 
-    private void checkAction(Map<String, String> given) {
-        if (name.isStonith() && !given.getOrDefault(ACTION, "").isEmpty()) {
+    private void checkAction(Map<String, String> supplied) {
+        if (name.isStonith() && !supplied.getOrDefault(ACTION, "").isEmpty()) {
             reports.forceable(
                     Validation.deprecated(
                             ACTION,
@@ -103,33 +103,33 @@ final class AgentParameters {
         }
     }
 
-    /** Validates changes to a resource's parameters. @param given the changes; an empty value removes a parameter @param current the current parameters */
+    /** Validates changes to a resource's parameters. @param supplied the changes; an empty value removes a parameter @param current the current parameters */
     void checkChanged(
-            Map<String, String> given, Map<String, String> current, CibEdit cib, String resource) {
-        Set<String> added = new TreeSet<>(given.keySet());
+            Map<String, String> supplied, Map<String, String> current, CibEdit cib, String resource) {
+        Set<String> added = new TreeSet<>(supplied.keySet());
         added.removeAll(current.keySet());
         checkNames(added);
-        Map<String, String> set = new LinkedHashMap<>(given);
+        Map<String, String> set = new LinkedHashMap<>(supplied);
         set.values().removeIf(String::isEmpty);
         checkDeprecated(set.keySet());
         Map<String, String> result = new LinkedHashMap<>(current);
-        result.keySet().removeAll(given.keySet());
+        result.keySet().removeAll(supplied.keySet());
         result.putAll(set);
-        checkRequired(result.keySet(), given.keySet());
-        checkAction(given);
-        checkUnique(given, cib, resource);
+        checkRequired(result.keySet(), supplied.keySet());
+        checkAction(supplied);
+        checkUnique(supplied, cib, resource);
     }
 
-    private void checkNames(Collection<String> given) {
+    private void checkNames(Collection<String> supplied) {
         Set<String> allowed = new TreeSet<>();
         agent.parameters().forEach(parameter -> allowed.add(parameter.name()));
-        Validation.unknownNames(given, allowed, type).forEach(reports::forceable);
+        Validation.unknownNames(supplied, allowed, type).forEach(reports::forceable);
     }
 
-    private void checkDeprecated(Collection<String> given) {
+    private void checkDeprecated(Collection<String> supplied) {
         for (AgentMetadata.Parameter parameter : agent.parameters()) {
             boolean own = name.isStonith() && parameter.name().equals(ACTION);
-            if (parameter.deprecated() && given.contains(parameter.name()) && !own) {
+            if (parameter.deprecated() && supplied.contains(parameter.name()) && !own) {
                 reports.warning(
                         Validation.deprecated(parameter.name(), parameter.deprecatedBy(), type));
             }
@@ -137,7 +137,7 @@ final class AgentParameters {
     }
 
     /** Reports missing required parameters. A parameter that replaces a deprecated one may also be set under the old name. @param only restricts the check to these names; empty for all */
-    private void checkRequired(Collection<String> given, Collection<String> only) {
+    private void checkRequired(Collection<String> supplied, Collection<String> only) {
         Map<String, Set<String>> oldNames = oldNames();
         List<String> plain = new ArrayList<>();
         for (AgentMetadata.Parameter parameter : agent.parameters()) {
@@ -152,11 +152,11 @@ final class AgentParameters {
             }
             if (old.isEmpty()) {
                 plain.add(parameter.name());
-            } else if (alternatives.stream().noneMatch(given::contains)) {
+            } else if (alternatives.stream().noneMatch(supplied::contains)) {
                 reports.forceable(Validation.missingAlternative(alternatives, old, type));
             }
         }
-        Validation.missingNames(given, plain, type).forEach(reports::forceable);
+        Validation.missingNames(supplied, plain, type).forEach(reports::forceable);
     }
 
     /** Returns all former names of each parameter, transitively. */
@@ -182,7 +182,7 @@ final class AgentParameters {
         return all;
     }
 
-    private void checkUnique(Map<String, String> given, CibEdit cib, String resource) {
+    private void checkUnique(Map<String, String> supplied, CibEdit cib, String resource) {
         List<Element> others =
                 cib.all(
                         element ->
@@ -196,7 +196,7 @@ final class AgentParameters {
                             names.forEach(
                                     parameter ->
                                             values.put(
-                                                    parameter, given.getOrDefault(parameter, "")));
+                                                    parameter, supplied.getOrDefault(parameter, "")));
                             if (values.values().stream().allMatch(String::isEmpty)) {
                                 return;
                             }
@@ -247,7 +247,7 @@ final class AgentParameters {
                 + Phrase.list(same);
     }
 
-    private static String quoted(Collection<String> words) {
-        return "'" + String.join("', '", words) + "'";
+    private static String quoted(Collection<String> items) {
+        return "'" + String.join("', '", items) + "'";
     }
 }

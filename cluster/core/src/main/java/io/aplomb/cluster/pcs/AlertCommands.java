@@ -1,7 +1,7 @@
 package io.aplomb.cluster.pcs;
 
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.model.AlertWays;
+import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Implements {@code pcs alert}. An alert's path is a script or a built-in transport ({@link AlertWays}). */
+/** Implements {@code pcs alert}. An alert's path is a script or a built-in transport ({@link AlertTransports}). */
 final class AlertCommands implements CommandSet {
 
     private static final String SECTION = "alerts";
@@ -48,7 +48,7 @@ final class AlertCommands implements CommandSet {
                             AlertText::config,
                             "show",
                             call -> {
-                                OldForms.command("alert config", call);
+                                Deprecations.command("alert config", call);
                                 return AlertText.config(call);
                             },
                             RECIPIENT,
@@ -56,17 +56,17 @@ final class AlertCommands implements CommandSet {
                     "config");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
     /** The parsed arguments: {@code [MAIN...] [options ...] [meta ...]}. */
-    private record Given(
+    private record AlertArguments(
             Map<String, String> main, Map<String, String> options, Map<String, String> meta) {
 
-        static Given parse(List<String> words, Set<String> allowed) {
-            Words.Groups groups = Words.group(words, Set.of("options", "meta"));
-            Map<String, String> main = Words.pairs(groups.first());
+        static AlertArguments parse(List<String> args, Set<String> allowed) {
+            PcsArguments.Groups groups = PcsArguments.group(args, Set.of("options", "meta"));
+            Map<String, String> main = PcsArguments.pairs(groups.first());
             main.forEach(
                     (name, value) -> {
                         if (!allowed.contains(name)) {
@@ -74,8 +74,8 @@ final class AlertCommands implements CommandSet {
                                     "Unexpected parameter '" + name + "=" + value + "'");
                         }
                     });
-            return new Given(
-                    main, Words.pairs(groups.words("options")), Words.pairs(groups.words("meta")));
+            return new AlertArguments(
+                    main, PcsArguments.pairs(groups.args("options")), PcsArguments.pairs(groups.args("meta")));
         }
 
         String value(String name) {
@@ -84,59 +84,59 @@ final class AlertCommands implements CommandSet {
     }
 
     /** {@code create path=PATH [id=ID] [description=TEXT] [options ...] [meta ...]}. */
-    private static PcsAnswer create(Call call) {
+    private static PcsResult create(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
-        Given given = Given.parse(call.words(), Set.of("id", DESCRIPTION, PATH));
-        if (given.value(PATH).isEmpty()) {
+        call.expectArgs(1, Integer.MAX_VALUE);
+        AlertArguments parsed = AlertArguments.parse(call.args(), Set.of("id", DESCRIPTION, PATH));
+        if (parsed.value(PATH).isEmpty()) {
             throw InvalidCommand.because("required option 'path' is missing");
         }
-        requireKnown(given.value(PATH), given);
+        requireKnown(parsed.value(PATH), parsed);
         CibEdit cib = call.cib();
-        String id = given.value("id");
+        String id = parsed.value("id");
         if (id.isEmpty()) {
             id = cib.newId(ALERT);
         } else {
             requireNew(id, "alert-id", cib);
         }
-        Element alert = Element.of(ALERT, Map.of("id", id)).with(PATH, given.value(PATH));
-        if (!given.value(DESCRIPTION).isEmpty()) {
-            alert = alert.with(DESCRIPTION, given.value(DESCRIPTION));
+        Element alert = Element.of(ALERT, Map.of("id", id)).with(PATH, parsed.value(PATH));
+        if (!parsed.value(DESCRIPTION).isEmpty()) {
+            alert = alert.with(DESCRIPTION, parsed.value(DESCRIPTION));
         }
-        cib.add(SECTION, withPairs(alert, given, cib));
+        cib.add(SECTION, withPairs(alert, parsed, cib));
         return call.done();
     }
 
     /** Rejects an unknown built-in transport or option, which would have no effect. Only scripts accept arbitrary options. */
-    private static void requireKnown(String path, Given given) {
-        Optional<String> way = AlertWays.of(path);
-        if (way.isEmpty()) {
+    private static void requireKnown(String path, AlertArguments parsed) {
+        Optional<String> transport = AlertTransports.of(path);
+        if (transport.isEmpty()) {
             return;
         }
-        if (!AlertWays.names().contains(way.get())) {
+        if (!AlertTransports.names().contains(transport.get())) {
             throw InvalidCommand.because(
                     "there is no '%s'%s"
                             .formatted(
-                                    path, meant(way.get(), AlertWays.names(), AlertWays.PREFIX)));
+                                    path, suggestion(transport.get(), AlertTransports.names(), AlertTransports.PREFIX)));
         }
-        given.options()
+        parsed.options()
                 .forEach(
                         (name, value) -> {
-                            if (!value.isEmpty() && !AlertWays.knows(way.get(), name)) {
-                                Set<String> known = AlertWays.options(way.get());
+                            if (!value.isEmpty() && !AlertTransports.supports(transport.get(), name)) {
+                                Set<String> known = AlertTransports.options(transport.get());
                                 throw InvalidCommand.because(
                                         "%s has no option '%s'%s (it has %s)"
                                                 .formatted(
                                                         path,
                                                         name,
-                                                        meant(name, known, ""),
+                                                        suggestion(name, known, ""),
                                                         String.join(", ", known)));
                             }
                         });
     }
 
-    private static String meant(String word, Set<String> known, String prefix) {
-        return Suggestions.nearest(word, known)
+    private static String suggestion(String input, Set<String> known, String prefix) {
+        return Suggestions.nearest(input, known)
                 .map(found -> ", did you mean '" + prefix + found + "'?")
                 .orElse("");
     }
@@ -146,57 +146,57 @@ final class AlertCommands implements CommandSet {
         if (cib.exists(id)) {
             throw InvalidCommand.because("'" + id + "' already exists");
         }
-        cib.book(id);
+        cib.reserve(id);
     }
 
     /** Sets the options, then the meta attributes, which are placed before them. Recipients come last. */
-    private static Element withPairs(Element owner, Given given, CibEdit cib) {
-        Element changed = Pairs.update(owner, Pairs.INSTANCE, given.options(), cib);
-        return Pairs.update(changed, Pairs.META, given.meta(), cib);
+    private static Element withPairs(Element owner, AlertArguments parsed, CibEdit cib) {
+        Element changed = Pairs.update(owner, Pairs.INSTANCE, parsed.options(), cib);
+        return Pairs.update(changed, Pairs.META, parsed.meta(), cib);
     }
 
     /** {@code update ALERT [path=PATH] [description=TEXT] [options ...] [meta ...]}. */
-    private static PcsAnswer update(Call call) {
+    private static PcsResult update(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
-        Given given = Given.parse(call.from(1).words(), Set.of(DESCRIPTION, PATH));
-        Element alert = find(call.word(0), ALERT, call);
-        String path = given.value(PATH);
-        requireKnown(path.isEmpty() ? alert.attribute(PATH, "") : path, given);
+        call.expectArgs(1, Integer.MAX_VALUE);
+        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, PATH));
+        Element alert = find(call.arg(0), ALERT, call);
+        String path = parsed.value(PATH);
+        requireKnown(path.isEmpty() ? alert.attribute(PATH, "") : path, parsed);
         call.cib()
                 .change(
                         alert.id(),
                         found -> {
                             Element changed = found;
-                            if (!given.value(PATH).isEmpty()) {
-                                changed = changed.with(PATH, given.value(PATH));
+                            if (!parsed.value(PATH).isEmpty()) {
+                                changed = changed.with(PATH, parsed.value(PATH));
                             }
-                            return withPairs(described(changed, given), given, call.cib());
+                            return withPairs(withDescription(changed, parsed), parsed, call.cib());
                         });
         return call.done();
     }
 
     /** Updates the description if one is supplied. An empty one removes it. */
-    private static Element described(Element owner, Given given) {
-        if (!given.main().containsKey(DESCRIPTION)) {
+    private static Element withDescription(Element owner, AlertArguments parsed) {
+        if (!parsed.main().containsKey(DESCRIPTION)) {
             return owner;
         }
-        String description = given.value(DESCRIPTION);
+        String description = parsed.value(DESCRIPTION);
         return description.isEmpty()
                 ? owner.without(DESCRIPTION)
                 : owner.with(DESCRIPTION, description);
     }
 
-    private static Element find(String id, String name, Call call) {
+    private static Element find(String id, String name, Invocation call) {
         return Elements.find(id, Set.of(name), SECTION, call.cib(), call.reports())
                 .orElseThrow(InvalidCommand::reported);
     }
 
-    private static PcsAnswer delete(Call call, String name) {
+    private static PcsResult delete(Invocation call, String name) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         List<String> found = new ArrayList<>();
-        for (String id : call.words()) {
+        for (String id : call.args()) {
             Optional<Element> element =
                     found.contains(id)
                             ? Optional.empty()
@@ -209,40 +209,40 @@ final class AlertCommands implements CommandSet {
     }
 
     /** {@code recipient add ALERT value=VALUE [id=ID] [description=TEXT] [options] [meta]}. */
-    private static PcsAnswer addRecipient(Call call) {
+    private static PcsResult addRecipient(Invocation call) {
         call.options().only("-f", "--force");
-        call.expectWords(2, Integer.MAX_VALUE);
-        Given given = Given.parse(call.from(1).words(), Set.of("id", DESCRIPTION, VALUE));
-        if (given.value(VALUE).isEmpty()) {
+        call.expectArgs(2, Integer.MAX_VALUE);
+        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of("id", DESCRIPTION, VALUE));
+        if (parsed.value(VALUE).isEmpty()) {
             throw InvalidCommand.because("required option 'value' is missing");
         }
         CibEdit cib = call.cib();
-        String id = given.main().get("id");
+        String id = parsed.main().get("id");
         if (id == null) {
-            id = cib.newId(call.word(0) + "-recipient");
+            id = cib.newId(call.arg(0) + "-recipient");
         } else {
             requireNew(id, "recipient-id", cib);
         }
-        Element alert = find(call.word(0), ALERT, call);
-        requireKnown(alert.attribute(PATH, ""), given);
-        requireOnlyOne(alert, given.value(VALUE), "", call);
-        Element recipient = Element.of(RECIPIENT, Map.of("id", id)).with(VALUE, given.value(VALUE));
-        if (!given.value(DESCRIPTION).isEmpty()) {
-            recipient = recipient.with(DESCRIPTION, given.value(DESCRIPTION));
+        Element alert = find(call.arg(0), ALERT, call);
+        requireKnown(alert.attribute(PATH, ""), parsed);
+        requireOnlyOne(alert, parsed.value(VALUE), "", call);
+        Element recipient = Element.of(RECIPIENT, Map.of("id", id)).with(VALUE, parsed.value(VALUE));
+        if (!parsed.value(DESCRIPTION).isEmpty()) {
+            recipient = recipient.with(DESCRIPTION, parsed.value(DESCRIPTION));
         }
-        Element added = withPairs(recipient, given, cib);
+        Element added = withPairs(recipient, parsed, cib);
         cib.change(alert.id(), found -> found.withChild(added));
         return call.done();
     }
 
-    private static void requireOnlyOne(Element alert, String value, String except, Call call) {
-        boolean twice =
+    private static void requireOnlyOne(Element alert, String value, String except, Invocation call) {
+        boolean duplicate =
                 alert.children(RECIPIENT).stream()
                         .anyMatch(
                                 other ->
                                         other.attribute(VALUE, "").equals(value)
                                                 && !other.id().equals(except));
-        if (twice) {
+        if (duplicate) {
             call.reports()
                     .forceable(
                             "Recipient '%s' in alert '%s' already exists"
@@ -252,27 +252,27 @@ final class AlertCommands implements CommandSet {
     }
 
     /** {@code recipient update RECIPIENT [value=VALUE] [description=TEXT] [options] [meta]}. */
-    private static PcsAnswer updateRecipient(Call call) {
+    private static PcsResult updateRecipient(Invocation call) {
         call.options().only("-f", "--force");
-        call.expectWords(1, Integer.MAX_VALUE);
-        Given given = Given.parse(call.from(1).words(), Set.of(DESCRIPTION, VALUE));
-        boolean valueGiven = given.main().containsKey(VALUE);
-        if (valueGiven && given.value(VALUE).isEmpty()) {
+        call.expectArgs(1, Integer.MAX_VALUE);
+        AlertArguments parsed = AlertArguments.parse(call.from(1).args(), Set.of(DESCRIPTION, VALUE));
+        boolean hasValue = parsed.main().containsKey(VALUE);
+        if (hasValue && parsed.value(VALUE).isEmpty()) {
             throw InvalidCommand.because("Recipient value '' is not valid.");
         }
-        Element recipient = find(call.word(0), RECIPIENT, call);
+        Element recipient = find(call.arg(0), RECIPIENT, call);
         Element alert = call.cib().parentOf(recipient.id()).orElseThrow();
-        requireKnown(alert.attribute(PATH, ""), given);
-        if (valueGiven) {
-            requireOnlyOne(alert, given.value(VALUE), recipient.id(), call);
+        requireKnown(alert.attribute(PATH, ""), parsed);
+        if (hasValue) {
+            requireOnlyOne(alert, parsed.value(VALUE), recipient.id(), call);
         }
         call.cib()
                 .change(
                         recipient.id(),
                         found -> {
                             Element changed =
-                                    valueGiven ? found.with(VALUE, given.value(VALUE)) : found;
-                            return withPairs(described(changed, given), given, call.cib());
+                                    hasValue ? found.with(VALUE, parsed.value(VALUE)) : found;
+                            return withPairs(withDescription(changed, parsed), parsed, call.cib());
                         });
         return call.done();
     }

@@ -13,13 +13,13 @@ final class AlertText {
     private AlertText() {}
 
     /** {@code alert config}. */
-    static PcsAnswer config(Call call) {
+    static PcsResult config(Invocation call) {
         call.options().only("-f", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         if (call.options().outputFormat("text", "json").equals("json")) {
             List<Object> alerts = new ArrayList<>();
             alerts(call.cib()).forEach(alert -> alerts.add(json(alert)));
-            return call.printed(Json.text(alerts) + "\n");
+            return call.printed(PcsJson.text(alerts) + "\n");
         }
         return call.printed(String.join("\n", lines(call.cib())) + "\n");
     }
@@ -69,17 +69,17 @@ final class AlertText {
     }
 
     private static String pairs(Map<String, String> pairs) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         new TreeMap<>(pairs)
                 .forEach(
                         (name, value) ->
-                                words.add(
+                                tokens.add(
                                         name
                                                 + "="
                                                 + (value.contains(" ")
                                                         ? "\"" + value + "\""
                                                         : value)));
-        return String.join(" ", words);
+        return String.join(" ", tokens);
     }
 
     private static Map<String, Object> json(Element alert) {

@@ -15,9 +15,9 @@ final class Bundles {
     private Bundles() {}
 
     /** {@code pcs resource bundle}. */
-    static PcsAnswer refuse(Call call) {
+    static PcsResult refuse(Invocation call) {
         List<String> lines = new ArrayList<>(call.reports().lines());
         lines.add("Error: " + REFUSAL);
-        return new PcsAnswer.Refused(lines);
+        return new PcsResult.Refused(lines);
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
-import io.aplomb.cluster.cib.Upgrade;
+import io.aplomb.cluster.cib.CibUpgrade;
 import io.aplomb.cluster.model.Element;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +17,17 @@ final class CibCommands {
     private CibCommands() {}
 
     /** {@code cib [FILE] [scope=SCOPE | --config]}. */
-    static PcsAnswer cib(Call call) {
+    static PcsResult cib(Invocation call) {
         call.options().only("--config", "-f");
-        call.expectWords(0, 2);
+        call.expectArgs(0, 2);
         String file = "";
         String scope = call.options().has("--config") ? "configuration" : "";
-        for (String word : call.words()) {
-            int equals = word.indexOf('=');
+        for (String arg : call.args()) {
+            int equals = arg.indexOf('=');
             if (equals < 0) {
-                file = word;
-            } else if (word.startsWith(SCOPE + "=") && !call.options().has("--config")) {
-                scope = scope(word.substring(equals + 1));
+                file = arg;
+            } else if (arg.startsWith(SCOPE + "=") && !call.options().has("--config")) {
+                scope = scope(arg.substring(equals + 1));
             } else {
                 throw InvalidCommand.usage();
             }
@@ -41,7 +41,7 @@ final class CibCommands {
         String text = CibWriter.write(part.get());
         return file.isEmpty()
                 ? call.printed(text)
-                : ClusterCommands.order(new ClusterOrder.WriteFile(file, text), call);
+                : ClusterCommands.delegate(new ClusterRequest.WriteFile(file, text), call);
     }
 
     private static String scope(String scope) {
@@ -52,24 +52,24 @@ final class CibCommands {
     }
 
     /** {@code cib-push FILE [diff-against=FILE | scope=SCOPE | --config] [--wait[=n]]}. */
-    static PcsAnswer push(Call call) {
+    static PcsResult push(Invocation call) {
         call.options().only("--wait", "--config", "-f");
-        call.expectWords(0, 2);
+        call.expectArgs(0, 2);
         boolean config = call.options().has("--config");
         String file = "";
         String scope = config ? "configuration" : "";
         String original = "";
-        for (String word : call.words()) {
-            int equals = word.indexOf('=');
-            String value = word.substring(equals + 1);
+        for (String arg : call.args()) {
+            int equals = arg.indexOf('=');
+            String value = arg.substring(equals + 1);
             if (equals < 0) {
-                file = word;
-            } else if (word.startsWith(SCOPE + "=")) {
+                file = arg;
+            } else if (arg.startsWith(SCOPE + "=")) {
                 if (config) {
                     throw InvalidCommand.because("Cannot use both scope and --config");
                 }
                 scope = scope(value);
-            } else if (word.startsWith("diff-against=")) {
+            } else if (arg.startsWith("diff-against=")) {
                 original = value;
             } else {
                 throw InvalidCommand.usage();
@@ -81,24 +81,24 @@ final class CibCommands {
         if (file.isEmpty()) {
             throw InvalidCommand.usage();
         }
-        return ClusterCommands.order(
-                new ClusterOrder.PushCib(file, scope, original, ClusterCommands.wait(call)), call);
+        return ClusterCommands.delegate(
+                new ClusterRequest.PushCib(file, scope, original, ClusterCommands.wait(call)), call);
     }
 
-    static PcsAnswer upgrade(Call call) {
+    static PcsResult upgrade(Invocation call) {
         call.options().only("-f");
-        call.expectWords(0, 0);
-        Element upgraded = Upgrade.toCurrent(call.cib().root());
+        call.expectArgs(0, 0);
+        Element upgraded = CibUpgrade.toCurrent(call.cib().root());
         call.reports().note("Cluster CIB has been upgraded to latest version");
         return upgraded.equals(call.request().cib())
                 ? call.printed("")
-                : new PcsAnswer.Changed(upgraded, "", call.reports().lines());
+                : new PcsResult.Changed(upgraded, "", call.reports().lines());
     }
 
     /** {@code verify [--full]}: validates the CIB. */
-    static PcsAnswer verify(Call call) {
+    static PcsResult verify(Invocation call) {
         call.options().only("-f", "--full");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         Diagnostics diagnostics = new Diagnostics();
         String text = CibWriter.write(call.cib().root());
         var _ = CibReader.readAsWritten(text, "cib", diagnostics);
@@ -107,7 +107,7 @@ final class CibCommands {
             diagnostics.all().forEach(found -> lines.append('\n').append(found.message()));
             throw InvalidCommand.because(lines.toString());
         }
-        Safety.warn(Map.of("stonith-enabled", "").keySet(), call);
+        SafetyWarnings.warn(Map.of("stonith-enabled", "").keySet(), call);
         return call.printed("");
     }
 }

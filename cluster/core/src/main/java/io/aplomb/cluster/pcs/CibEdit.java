@@ -22,7 +22,7 @@ final class CibEdit {
     private static final Set<String> REFERENCES =
             Set.of("acl_target", "role", "obj_ref", "resource_ref");
 
-    private final Set<String> booked = new HashSet<>();
+    private final Set<String> reserved = new HashSet<>();
     private Element root;
 
     CibEdit(Element root) {
@@ -128,20 +128,20 @@ final class CibEdit {
     String newId(String proposed) {
         String base = Ids.sanitized(proposed);
         String id = base;
-        for (int number = 1; booked.contains(id) || exists(id); number++) {
+        for (int number = 1; reserved.contains(id) || exists(id); number++) {
             id = base + "-" + number;
         }
-        booked.add(id);
+        reserved.add(id);
         return id;
     }
 
     /** Reserves an id, so that {@link #newId} does not return it. */
-    void book(String id) {
-        booked.add(id);
+    void reserve(String id) {
+        reserved.add(id);
     }
 
-    boolean isBooked(String id) {
-        return booked.contains(id);
+    boolean isReserved(String id) {
+        return reserved.contains(id);
     }
 
     /** Returns whether an element has a unique id of its own. Node ids are in a separate namespace. */

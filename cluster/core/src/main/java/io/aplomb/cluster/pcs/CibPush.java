@@ -40,7 +40,7 @@ public final class CibPush {
     public record Refused(String reason) implements Result {}
 
     /** There is nothing to push. The note is shown to the user. */
-    public record Same(String note) implements Result {}
+    public record Unchanged(String note) implements Result {}
 
     /** Applies a pushed CIB. @param current the cluster's CIB @param pushed the CIB from the file @param scope the section to push; empty for all @param original the CIB from which the pushed one was derived. If present, only the differences are applied, which preserves concurrent changes */
     public static Result apply(
@@ -110,7 +110,7 @@ public final class CibPush {
         Element after = pushed.childOrEmpty(CONFIGURATION);
         Element merged = merged(current.childOrEmpty(CONFIGURATION), before, after);
         return withoutLines(before).equals(withoutLines(after))
-                ? new Same("The new CIB is the same as the original CIB, nothing to push.")
+                ? new Unchanged("The new CIB is the same as the original CIB, nothing to push.")
                 : new Pushed(withPart(current, CONFIGURATION, merged));
     }
 
@@ -144,35 +144,35 @@ public final class CibPush {
     }
 
     private static List<Element> mergedChildren(Element now, Element before, Element after) {
-        Map<String, Element> was = byKey(before);
-        Map<String, Element> will = byKey(after);
+        Map<String, Element> oldChildren = byKey(before);
+        Map<String, Element> newChildren = byKey(after);
         List<Element> children = new ArrayList<>();
-        Map<String, Element> is = byKey(now);
-        is.forEach(
+        Map<String, Element> currentChildren = byKey(now);
+        currentChildren.forEach(
                 (key, child) -> {
-                    Element changed = will.get(key);
-                    Element old = was.get(key);
+                    Element changed = newChildren.get(key);
+                    Element old = oldChildren.get(key);
                     if (changed != null && old != null) {
                         children.add(merged(child, old, changed));
                     } else if (old == null) {
                         children.add(changed == null ? child : changed);
                     }
                 });
-        will.forEach(
+        newChildren.forEach(
                 (key, child) -> {
-                    if (!is.containsKey(key) && !was.containsKey(key)) {
+                    if (!currentChildren.containsKey(key) && !oldChildren.containsKey(key)) {
                         children.add(child);
                     }
                 });
-        return isMoved(was, will) ? inOrder(children, List.copyOf(will.keySet())) : children;
+        return isMoved(oldChildren, newChildren) ? inOrder(children, List.copyOf(newChildren.keySet())) : children;
     }
 
     /** Returns whether the children common to both versions changed their order. */
-    private static boolean isMoved(Map<String, Element> was, Map<String, Element> will) {
-        List<String> before = new ArrayList<>(was.keySet());
-        before.retainAll(will.keySet());
-        List<String> after = new ArrayList<>(will.keySet());
-        after.retainAll(was.keySet());
+    private static boolean isMoved(Map<String, Element> oldChildren, Map<String, Element> newChildren) {
+        List<String> before = new ArrayList<>(oldChildren.keySet());
+        before.retainAll(newChildren.keySet());
+        List<String> after = new ArrayList<>(newChildren.keySet());
+        after.retainAll(oldChildren.keySet());
         return !before.equals(after);
     }
 

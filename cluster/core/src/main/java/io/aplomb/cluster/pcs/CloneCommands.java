@@ -19,17 +19,17 @@ final class CloneCommands {
 
     private CloneCommands() {}
 
-    static PcsAnswer copy(Call call) {
+    static PcsResult copy(Invocation call) {
         return create(call, false);
     }
 
-    static PcsAnswer promotable(Call call) {
+    static PcsResult promotable(Invocation call) {
         return create(call, true);
     }
 
-    private static PcsAnswer create(Call call, boolean promotable) {
+    private static PcsResult create(Invocation call, boolean promotable) {
         call.options().only("-f", "--force", "--wait");
-        String id = call.word(0);
+        String id = call.arg(0);
         CibEdit cib = call.cib();
         if (new ResourceTree(cib).isAnyStonith(List.of(id))) {
             call.reports().deprecation(StonithMismatch.of("stonith resources"));
@@ -44,13 +44,13 @@ final class CloneCommands {
                                     .formatted(id));
             call.reports().stopOnErrorsQuietly();
         }
-        Parts parts = parse(call.from(1).words(), promotable);
+        Parts parts = parse(call.from(1).args(), promotable);
         checkOptions(member, parts.meta(), call);
         String cloneId = cloneId(id, parts, cib);
         removeFromGroup(member, cib);
         Element clone = Element.of("clone", Map.of("id", cloneId)).withChild(member);
         cib.add("resources", Pairs.append(clone, Pairs.META, new TreeMap<>(parts.meta()), cib));
-        new References(cib, call.reports()).rename(id, cloneId);
+        new ResourceReferences(cib, call.reports()).rename(id, cloneId);
         return Wait.finish(wait, List.of(cloneId), RuntimeRequest.Expectation.SETTLED, call);
     }
 
@@ -77,24 +77,24 @@ final class CloneCommands {
         }
     }
 
-    private static Parts parse(List<String> given, boolean promotable) {
+    private static Parts parse(List<String> specified, boolean promotable) {
         Set<String> keywords = Set.of("op", "meta");
         String id = "";
-        List<String> words = given;
-        if (!words.isEmpty()
-                && !keywords.contains(words.getFirst())
-                && !words.getFirst().contains("=")) {
-            id = words.getFirst();
-            words = words.subList(1, words.size());
+        List<String> args = specified;
+        if (!args.isEmpty()
+                && !keywords.contains(args.getFirst())
+                && !args.getFirst().contains("=")) {
+            id = args.getFirst();
+            args = args.subList(1, args.size());
         }
-        Words.Groups groups = Words.group(words, keywords);
+        PcsArguments.Groups groups = PcsArguments.group(args, keywords);
         if (groups.has("op")) {
             throw InvalidCommand.because(
                     "op settings must be changed on base resource, not the clone");
         }
         List<String> options = groups.first();
-        options.addAll(groups.words("meta"));
-        Map<String, String> meta = new LinkedHashMap<>(Words.pairs(options));
+        options.addAll(groups.args("meta"));
+        Map<String, String> meta = new LinkedHashMap<>(PcsArguments.pairs(options));
         if (promotable && meta.put(PROMOTABLE, "true") != null) {
             throw InvalidCommand.because(
                     "you cannot specify both promotable option and promotable keyword");
@@ -103,12 +103,12 @@ final class CloneCommands {
     }
 
     /** Parses the options for an existing clone. */
-    static Map<String, String> options(List<String> words) {
-        return parse(words, false).meta();
+    static Map<String, String> options(List<String> args) {
+        return parse(args, false).meta();
     }
 
     /** Aborts the command if the resource's agents do not support the requested clone options. */
-    static void checkOptions(Element member, Map<String, String> meta, Call call) {
+    static void checkOptions(Element member, Map<String, String> meta, Invocation call) {
         int before = call.reports().lines().size();
         String group = member.is("group") ? " in group '" + member.id() + "'" : "";
         for (Element primitive : ResourceTree.primitives(member)) {
@@ -118,7 +118,7 @@ final class CloneCommands {
                 switch (call.agents().lookup(name.full())) {
                     case AgentCatalog.Found found -> known = Optional.of(found.metadata());
                     case AgentCatalog.Absent absent ->
-                            call.reports().forceable(ResourceAgents.absence(name, absent));
+                            call.reports().forceable(ResourceAgents.notInstalledMessage(name, absent));
                 }
             }
             ResourceAgents.checkClone(
@@ -153,18 +153,18 @@ final class CloneCommands {
         }
     }
 
-    static PcsAnswer unclone(Call call) {
+    static PcsResult unclone(Invocation call) {
         call.options().only("-f", "--wait");
-        call.expectWords(1, 1);
-        String name = call.word(0);
+        call.expectArgs(1, 1);
+        String name = call.arg(0);
         CibEdit cib = call.cib();
         ResourceTree tree = new ResourceTree(cib);
-        Element given =
+        Element specified =
                 tree.find(name)
                         .orElseThrow(
                                 () -> InvalidCommand.because("could not find resource: " + name));
         Element resource =
-                ResourceTree.isClone(given) ? ResourceTree.inner(given).getFirst() : given;
+                ResourceTree.isClone(specified) ? ResourceTree.inner(specified).getFirst() : specified;
         Element clone =
                 tree.parentClone(resource.id())
                         .orElseThrow(
@@ -178,7 +178,7 @@ final class CloneCommands {
                 && child.children("primitive").size() > 1) {
             GroupCommands.remove(child.id(), List.of(resource.id()), call);
         } else {
-            new References(cib, call.reports()).remove(clone.id(), false);
+            new ResourceReferences(cib, call.reports()).remove(clone.id(), false);
             cib.remove(clone.id());
             cib.add("resources", resource);
         }

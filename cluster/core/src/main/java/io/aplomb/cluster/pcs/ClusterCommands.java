@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pcs;
 
-import io.aplomb.cluster.pcs.ClusterOrder.Subject;
+import io.aplomb.cluster.pcs.ClusterRequest.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,18 +33,18 @@ final class ClusterCommands implements CommandSet {
                     Map.ofEntries(
                             Map.entry("setup", ClusterSetup::run),
                             Map.entry("auth", ClusterCommands::auth),
-                            Map.entry("start", call -> nodes(ClusterOrder.Action.START, call)),
-                            Map.entry("stop", call -> nodes(ClusterOrder.Action.STOP, call)),
-                            Map.entry("enable", call -> nodes(ClusterOrder.Action.ENABLE, call)),
-                            Map.entry("disable", call -> nodes(ClusterOrder.Action.DISABLE, call)),
+                            Map.entry("start", call -> nodes(ClusterRequest.Action.START, call)),
+                            Map.entry("stop", call -> nodes(ClusterRequest.Action.STOP, call)),
+                            Map.entry("enable", call -> nodes(ClusterRequest.Action.ENABLE, call)),
+                            Map.entry("disable", call -> nodes(ClusterRequest.Action.DISABLE, call)),
                             Map.entry("kill", ClusterCommands::kill),
                             Map.entry("destroy", ClusterCommands::destroy),
                             Map.entry("status", call -> StatusCommands.cluster(call)),
                             Map.entry("config", ClusterCommands::config),
                             Map.entry("sync", ClusterCommands::sync),
                             Map.entry("reload", ClusterCommands::sync),
-                            Map.entry("standby", call -> oldNode("standby", true, call)),
-                            Map.entry("unstandby", call -> oldNode("unstandby", false, call)),
+                            Map.entry("standby", call -> legacyStandby("standby", true, call)),
+                            Map.entry("unstandby", call -> legacyStandby("unstandby", false, call)),
                             Map.entry("cib", CibCommands::cib),
                             Map.entry("cib-push", CibCommands::push),
                             Map.entry("cib-upgrade", CibCommands::upgrade),
@@ -82,55 +82,55 @@ final class ClusterCommands implements CommandSet {
                                                             call -> refused(call, OUTSIDE))))));
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
     /** Returns a result that delegates the request to the cluster. */
-    static PcsAnswer order(ClusterOrder order, Call call) {
-        return call.delegated(new RuntimeRequest.OfCluster(order));
+    static PcsResult delegate(ClusterRequest request, Invocation call) {
+        return call.delegated(new RuntimeRequest.OfCluster(request));
     }
 
     /** Rejects a command that does not apply to Aplomb, with a hint at the alternative. */
-    static PcsAnswer refused(Call call, String instead) {
+    static PcsResult refused(Invocation call, String instead) {
         List<String> lines = new ArrayList<>(call.reports().lines());
-        String words = String.join(" ", call.request().words());
-        lines.add("Error: 'pcs " + words + "' has no meaning in Aplomb");
+        String args = String.join(" ", call.request().args());
+        lines.add("Error: 'pcs " + args + "' has no meaning in Aplomb");
         lines.add("Hint: " + instead);
-        return new PcsAnswer.Refused(lines);
+        return new PcsResult.Refused(lines);
     }
 
     /** Returns the {@code --wait} timeout in seconds, if requested. Does not require a running cluster. */
-    static Optional<Long> wait(Call call) {
-        Optional<String> given = call.options().value("--wait");
-        if (given.isEmpty()) {
+    static Optional<Long> wait(Invocation call) {
+        Optional<String> value = call.options().value("--wait");
+        if (value.isEmpty()) {
             return Optional.empty();
         }
-        if (given.get().isEmpty()) {
+        if (value.get().isEmpty()) {
             return Optional.of(0L);
         }
         return Optional.of(
-                Interval.seconds(given.get())
+                Interval.seconds(value.get())
                         .orElseThrow(
                                 () ->
                                         InvalidCommand.because(
                                                 "'%s' is not a valid interval value"
-                                                        .formatted(given.get()))));
+                                                        .formatted(value.get()))));
     }
 
     /** {@code cluster auth [NODE...] [-u USER] [-p PASSWORD]}; node names are pcs 0.9 syntax. */
-    private static PcsAnswer auth(Call call) {
+    private static PcsResult auth(Invocation call) {
         call.options().only("--request-timeout", "-u", "-p", "--force", "--local");
-        if (!call.words().isEmpty()) {
+        if (!call.args().isEmpty()) {
             call.reports()
                     .deprecation(
                             "'cluster auth' is pcs 0.9 syntax, read as 'host auth %s'."
-                                    .formatted(String.join(" ", call.words())));
+                                    .formatted(String.join(" ", call.args())));
         }
         return HostCommands.authenticate(call);
     }
 
-    private static PcsAnswer nodes(ClusterOrder.Action action, Call call) {
+    private static PcsResult nodes(ClusterRequest.Action action, Invocation call) {
         switch (action) {
             case START -> call.options().only("--wait", "--request-timeout", "--all");
             case STOP ->
@@ -144,34 +144,34 @@ final class ClusterCommands implements CommandSet {
                                     "--force");
             default -> call.options().only("--all", "--request-timeout");
         }
-        return order(
-                new ClusterOrder.Nodes(action, scope(call), wait(call), call.options().force()),
+        return delegate(
+                new ClusterRequest.Nodes(action, scope(call), wait(call), call.options().force()),
                 call);
     }
 
-    private static ClusterOrder.Scope scope(Call call) {
+    private static ClusterRequest.Scope scope(Invocation call) {
         boolean all = call.options().has("--all");
-        if (all && !call.words().isEmpty()) {
+        if (all && !call.args().isEmpty()) {
             throw InvalidCommand.because("Cannot specify both --all and a list of nodes.");
         }
-        return new ClusterOrder.Scope(all, call.words());
+        return new ClusterRequest.Scope(all, call.args());
     }
 
-    private static PcsAnswer kill(Call call) {
+    private static PcsResult kill(Invocation call) {
         call.options().only();
-        call.expectWords(0, 0);
-        return order(
-                new ClusterOrder.Nodes(
-                        ClusterOrder.Action.KILL, scope(call), Optional.empty(), true),
+        call.expectArgs(0, 0);
+        return delegate(
+                new ClusterRequest.Nodes(
+                        ClusterRequest.Action.KILL, scope(call), Optional.empty(), true),
                 call);
     }
 
-    private static PcsAnswer destroy(Call call) {
+    private static PcsResult destroy(Invocation call) {
         call.options().only("--all", "--request-timeout", "--force");
-        call.expectWords(0, 0);
-        return order(
-                new ClusterOrder.Nodes(
-                        ClusterOrder.Action.DESTROY,
+        call.expectArgs(0, 0);
+        return delegate(
+                new ClusterRequest.Nodes(
+                        ClusterRequest.Action.DESTROY,
                         scope(call),
                         Optional.empty(),
                         call.options().force()),
@@ -179,23 +179,23 @@ final class ClusterCommands implements CommandSet {
     }
 
     /** {@code standby} and {@code unstandby} in pcs 0.9 syntax. */
-    private static PcsAnswer oldNode(String word, boolean on, Call call) {
+    private static PcsResult legacyStandby(String arg, boolean on, Invocation call) {
         call.reports()
                 .deprecation(
                         "'cluster %s' is pcs 0.9 syntax, read as 'node %s %s'."
-                                .formatted(word, word, String.join(" ", call.words()))
+                                .formatted(arg, arg, String.join(" ", call.args()))
                                 .replace(" '.", "'."));
         return NodeCommands.state(call, "standby", on);
     }
 
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         call.options().only("--output-format", "--corosync_conf");
-        if (!call.words().isEmpty() && !call.word(0).equals("show")) {
+        if (!call.args().isEmpty() && !call.arg(0).equals("show")) {
             return refused(
                     call, "Aplomb manages the timeouts and keys of the links between nodes itself");
         }
-        return order(
-                new ClusterOrder.Show(
+        return delegate(
+                new ClusterRequest.Show(
                         Subject.SETUP,
                         List.of(),
                         false,
@@ -204,12 +204,12 @@ final class ClusterCommands implements CommandSet {
                 call);
     }
 
-    private static PcsAnswer sync(Call call) {
+    private static PcsResult sync(Invocation call) {
         call.options().only("--request-timeout");
-        return order(new ClusterOrder.Sync(), call);
+        return delegate(new ClusterRequest.Sync(), call);
     }
 
-    private static PcsAnswer addNode(Call call) {
+    private static PcsResult addNode(Invocation call) {
         call.options()
                 .only(
                         "--wait",
@@ -219,12 +219,12 @@ final class ClusterCommands implements CommandSet {
                         "--skip-offline",
                         "--no-watchdog-validation",
                         "--request-timeout");
-        ClusterOrder.Host host = HostWords.host(call.word(0), call.from(1).words());
+        ClusterRequest.Host host = HostArguments.host(call.arg(0), call.from(1).args());
         if (call.options().has("--wait") && !call.options().has("--start")) {
             throw InvalidCommand.because("Cannot specify '--wait' without specifying '--start'");
         }
-        return order(
-                new ClusterOrder.AddNode(
+        return delegate(
+                new ClusterRequest.AddNode(
                         host,
                         call.options().has("--start"),
                         call.options().has("--enable"),
@@ -232,62 +232,62 @@ final class ClusterCommands implements CommandSet {
                 call);
     }
 
-    private static PcsAnswer removeNodes(Call call) {
+    private static PcsResult removeNodes(Invocation call) {
         call.options().only("--force", "--skip-offline", "--request-timeout");
-        call.expectWords(1, Integer.MAX_VALUE);
-        return order(
-                new ClusterOrder.RemoveNodes(
-                        call.words(), call.options().has("--skip-offline"), call.options().force()),
+        call.expectArgs(1, Integer.MAX_VALUE);
+        return delegate(
+                new ClusterRequest.RemoveNodes(
+                        call.args(), call.options().has("--skip-offline"), call.options().force()),
                 call);
     }
 
-    private static PcsAnswer clearNode(Call call) {
+    private static PcsResult clearNode(Invocation call) {
         call.options().only("--force");
-        call.expectWords(1, 1);
-        return order(new ClusterOrder.ClearNode(call.word(0), call.options().force()), call);
+        call.expectArgs(1, 1);
+        return delegate(new ClusterRequest.ClearNode(call.arg(0), call.options().force()), call);
     }
 
-    private static PcsAnswer addLink(Call call) {
+    private static PcsResult addLink(Invocation call) {
         call.options().only("--force", "--request-timeout", "--skip-offline");
-        call.expectWords(1, Integer.MAX_VALUE);
-        return order(new ClusterOrder.AddLink(addresses(call.words(), call)), call);
+        call.expectArgs(1, Integer.MAX_VALUE);
+        return delegate(new ClusterRequest.AddLink(addresses(call.args(), call)), call);
     }
 
-    private static PcsAnswer updateLink(Call call) {
+    private static PcsResult updateLink(Invocation call) {
         call.options().only("--force", "--request-timeout", "--skip-offline");
-        call.expectWords(2, Integer.MAX_VALUE);
-        Map<String, String> addresses = addresses(call.from(1).words(), call);
+        call.expectArgs(2, Integer.MAX_VALUE);
+        Map<String, String> addresses = addresses(call.from(1).args(), call);
         if (addresses.isEmpty()) {
             return call.done();
         }
-        return order(new ClusterOrder.UpdateLink(link(call.word(0)), addresses), call);
+        return delegate(new ClusterRequest.UpdateLink(link(call.arg(0)), addresses), call);
     }
 
-    private static Map<String, String> addresses(List<String> words, Call call) {
-        int options = words.indexOf("options");
+    private static Map<String, String> addresses(List<String> args, Invocation call) {
+        int options = args.indexOf("options");
         if (options < 0) {
-            return Words.pairs(words);
+            return PcsArguments.pairs(args);
         }
         call.reports().warning("link options apply to Corosync and have no effect");
-        return Words.pairs(words.subList(0, options));
+        return PcsArguments.pairs(args.subList(0, options));
     }
 
-    private static int link(String word) {
-        if (!word.matches("[0-7]")) {
+    private static int link(String arg) {
+        if (!arg.matches("[0-7]")) {
             throw InvalidCommand.because(
-                    OptionChecks.invalidValue(word, "link", "the number of a network, 0..7"));
+                    OptionChecks.invalidValue(arg, "link", "the number of a network, 0..7"));
         }
-        return Integer.parseInt(word);
+        return Integer.parseInt(arg);
     }
 
-    private static PcsAnswer removeLinks(Call call) {
+    private static PcsResult removeLinks(Invocation call) {
         call.options().only("--request-timeout", "--skip-offline");
-        call.expectWords(1, Integer.MAX_VALUE);
-        Words.unique(call.words());
+        call.expectArgs(1, Integer.MAX_VALUE);
+        PcsArguments.unique(call.args());
         List<Integer> links = new ArrayList<>();
-        for (String word : call.words()) {
-            links.add(link(word));
+        for (String arg : call.args()) {
+            links.add(link(arg));
         }
-        return order(new ClusterOrder.RemoveLinks(links), call);
+        return delegate(new ClusterRequest.RemoveLinks(links), call);
     }
 }

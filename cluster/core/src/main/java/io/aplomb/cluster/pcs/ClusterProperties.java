@@ -19,20 +19,20 @@ final class ClusterProperties {
 
     private ClusterProperties() {}
 
-    /** The definition of one property. @param choices the values of a select; otherwise empty @param readOnly whether only the cluster sets it @param advanced whether it is for expert use @param kept whether it is accepted for compatibility but has no effect in Aplomb */
+    /** The definition of one property. @param choices the values of a select; otherwise empty @param readOnly whether only the cluster sets it @param advanced whether it is for expert use @param ignored whether it is accepted for compatibility but has no effect in Aplomb */
     record Property(
             String name,
             String type,
-            String standard,
+            String defaultValue,
             List<String> choices,
             boolean readOnly,
             boolean advanced,
-            boolean kept,
+            boolean ignored,
             String description) {
 
         /** Returns a description of the allowed values if the value is invalid, otherwise the empty string. */
-        String use(String value) {
-            boolean sound =
+        String hintIfInvalid(String value) {
+            boolean valid =
                     switch (type) {
                         case "boolean" -> OptionChecks.isBoolean(value);
                         case "integer" -> Scores.isScore(value);
@@ -41,10 +41,10 @@ final class ClusterProperties {
                         case "select" -> choices.contains(value);
                         default -> true;
                     };
-            return sound ? "" : offer();
+            return valid ? "" : allowedValues();
         }
 
-        private String offer() {
+        private String allowedValues() {
             return switch (type) {
                 case "boolean" -> OptionChecks.booleans();
                 case "integer" -> "an integer or INFINITY or -INFINITY";
@@ -71,7 +71,7 @@ final class ClusterProperties {
     /** Returns the default values, as {@code --defaults} lists them. */
     static Map<String, String> defaults() {
         Map<String, String> defaults = new TreeMap<>();
-        ALL.values().forEach(one -> defaults.put(one.name(), one.standard()));
+        ALL.values().forEach(one -> defaults.put(one.name(), one.defaultValue()));
         defaults.remove("dc-version");
         defaults.remove("cluster-infrastructure");
         return defaults;
@@ -97,15 +97,15 @@ final class ClusterProperties {
     private static Property property(String line) {
         List<String> fields = Arrays.stream(line.split("\\|", 6)).map(String::strip).toList();
         String choices = fields.get(3);
-        String marks = fields.get(4);
+        String flags = fields.get(4);
         return new Property(
                 fields.get(0),
                 fields.get(1),
                 fields.get(2),
                 choices.isEmpty() ? List.of() : List.of(choices.split(" ", -1)),
-                marks.contains("R"),
-                marks.contains("A"),
-                marks.contains("K"),
+                flags.contains("R"),
+                flags.contains("A"),
+                flags.contains("K"),
                 fields.get(5));
     }
 }

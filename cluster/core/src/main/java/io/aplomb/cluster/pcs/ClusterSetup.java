@@ -18,8 +18,8 @@ final class ClusterSetup {
 
     private ClusterSetup() {}
 
-    static PcsAnswer run(Call call) {
-        Options options = call.options();
+    static PcsResult run(Invocation call) {
+        PcsOptions options = call.options();
         options.only(
                 "--force",
                 "--no-cluster-uuid",
@@ -29,24 +29,24 @@ final class ClusterSetup {
                 "--no-keys-sync",
                 "--name",
                 "--local");
-        List<String> words = new ArrayList<>(call.words());
+        List<String> args = new ArrayList<>(call.args());
         Optional<String> oldName = options.value("--name");
-        List<ClusterOrder.Host> hosts;
+        List<ClusterRequest.Host> hosts;
         String name;
         if (oldName.isPresent()) {
             name = oldName.get();
-            hosts = oldHosts(words, name, call);
+            hosts = oldHosts(args, name, call);
         } else {
-            call.expectWords(2, Integer.MAX_VALUE);
-            name = words.removeFirst();
-            hosts = hosts(words, call);
+            call.expectArgs(2, Integer.MAX_VALUE);
+            name = args.removeFirst();
+            hosts = hosts(args, call);
         }
         check(name, hosts);
         if (options.has("--wait") && !options.has("--start")) {
             throw InvalidCommand.because("Cannot specify '--wait' without specifying '--start'");
         }
-        return ClusterCommands.order(
-                new ClusterOrder.Setup(
+        return ClusterCommands.delegate(
+                new ClusterRequest.Setup(
                         name,
                         hosts,
                         options.has("--start"),
@@ -56,19 +56,19 @@ final class ClusterSetup {
                 call);
     }
 
-    private static List<ClusterOrder.Host> oldHosts(List<String> words, String name, Call call) {
-        call.expectWords(1, Integer.MAX_VALUE);
+    private static List<ClusterRequest.Host> oldHosts(List<String> args, String name, Invocation call) {
+        call.expectArgs(1, Integer.MAX_VALUE);
         call.reports()
                 .deprecation(
                         "'--name' is pcs 0.9 syntax, read as 'cluster setup %s %s'."
-                                .formatted(name, String.join(" ", words)));
-        List<ClusterOrder.Host> hosts = new ArrayList<>();
-        words.forEach(word -> hosts.add(HostWords.old(word)));
+                                .formatted(name, String.join(" ", args)));
+        List<ClusterRequest.Host> hosts = new ArrayList<>();
+        args.forEach(arg -> hosts.add(HostArguments.parseLegacy(arg)));
         return hosts;
     }
 
-    private static List<ClusterOrder.Host> hosts(List<String> words, Call call) {
-        Words.Groups groups = Words.group(words, KEYWORDS).once(KEYWORDS);
+    private static List<ClusterRequest.Host> hosts(List<String> args, Invocation call) {
+        PcsArguments.Groups groups = PcsArguments.group(args, KEYWORDS).once(KEYWORDS);
         for (String keyword : List.of("transport", "totem", "quorum")) {
             if (groups.has(keyword)) {
                 call.reports()
@@ -76,14 +76,14 @@ final class ClusterSetup {
                                 "'%s %s' is for Corosync and has no effect in Aplomb, whose nodes"
                                                 .formatted(
                                                         keyword,
-                                                        String.join(" ", groups.words(keyword)))
+                                                        String.join(" ", groups.args(keyword)))
                                         + " always communicate over TLS");
             }
         }
-        return HostWords.parse(groups.first(), "node name");
+        return HostArguments.parse(groups.first(), "node name");
     }
 
-    private static void check(String name, List<ClusterOrder.Host> hosts) {
+    private static void check(String name, List<ClusterRequest.Host> hosts) {
         if (!NAME.matcher(name).matches()) {
             throw InvalidCommand.because(
                     "'%s' is not a valid cluster name value, use up to 64 letters, digits and _ . -"
@@ -91,7 +91,7 @@ final class ClusterSetup {
         }
         Set<String> names = new HashSet<>();
         Set<String> addresses = new HashSet<>();
-        for (ClusterOrder.Host host : hosts) {
+        for (ClusterRequest.Host host : hosts) {
             if (host.name().isEmpty() || !names.add(host.name())) {
                 throw InvalidCommand.because(
                         "Node names must be unique, duplicate names: '" + host.name() + "'");

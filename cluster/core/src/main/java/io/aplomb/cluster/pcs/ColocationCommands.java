@@ -40,7 +40,7 @@ final class ColocationCommands {
                         "config", call -> Constraints.config(call, HEADING, NAME),
                         "show",
                                 call -> {
-                                    OldForms.command("constraint colocation config", call);
+                                    Deprecations.command("constraint colocation config", call);
                                     return Constraints.config(call, HEADING, NAME);
                                 }),
                 "config");
@@ -50,81 +50,81 @@ final class ColocationCommands {
     private record Side(String role, String resource) {}
 
     /** {@code [ROLE] A with [ROLE] B [SCORE] [OPTIONS]}, or without {@code with} as in pcs 0.9. */
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("-f", "--force");
-        List<String> words = new ArrayList<>(call.words());
+        List<String> args = new ArrayList<>(call.args());
         Side first;
-        if (words.contains(WITH)) {
-            call.expectWords(3, Integer.MAX_VALUE);
-            first = before(words, call);
+        if (args.contains(WITH)) {
+            call.expectArgs(3, Integer.MAX_VALUE);
+            first = before(args, call);
         } else {
-            call.expectWords(2, Integer.MAX_VALUE);
-            first = side(words, call);
+            call.expectArgs(2, Integer.MAX_VALUE);
+            first = side(args, call);
             call.reports()
                     .deprecation(
                             "The form without 'with' is pcs 0.9 syntax, read as '%s with %s'."
-                                    .formatted(first.resource(), String.join(" ", words)));
+                                    .formatted(first.resource(), String.join(" ", args)));
         }
-        if (words.contains(WITH)) {
+        if (args.contains(WITH)) {
             throw InvalidCommand.usageBecause(
                     "Multiple 'with's cannot be specified.",
                     "Use the 'pcs constraint colocation set' command if you want to create a"
                             + " constraint for more than two resources.");
         }
-        Side second = side(words, call);
-        return add(first, second, words, call);
+        Side second = side(args, call);
+        return add(first, second, args, call);
     }
 
     /** Consumes the arguments up to and including {@code with}. */
-    private static Side before(List<String> words, Call call) {
-        boolean withRole = words.get(2).equals(WITH);
-        if (!withRole && !words.get(1).equals(WITH)) {
+    private static Side before(List<String> args, Invocation call) {
+        boolean withRole = args.get(2).equals(WITH);
+        if (!withRole && !args.get(1).equals(WITH)) {
             throw InvalidCommand.usage();
         }
-        String role = withRole ? role(words.removeFirst(), call) : "";
-        Side side = new Side(role, words.removeFirst());
-        words.removeFirst();
+        String role = withRole ? role(args.removeFirst(), call) : "";
+        Side side = new Side(role, args.removeFirst());
+        args.removeFirst();
         return side;
     }
 
     /** Consumes a resource and its optional role. */
-    private static Side side(List<String> words, Call call) {
-        if (words.isEmpty()) {
+    private static Side side(List<String> args, Invocation call) {
+        if (args.isEmpty()) {
             throw InvalidCommand.usage();
         }
         boolean noRole =
-                words.size() == 1
-                        || Scores.isScore(words.get(1))
-                        || words.get(1).contains("=")
-                        || (!call.words().contains(WITH) && isResource(words.getFirst(), call));
-        String role = noRole ? "" : role(words.removeFirst(), call);
-        return new Side(role, words.removeFirst());
+                args.size() == 1
+                        || Scores.isScore(args.get(1))
+                        || args.get(1).contains("=")
+                        || (!call.args().contains(WITH) && isResource(args.getFirst(), call));
+        String role = noRole ? "" : role(args.removeFirst(), call);
+        return new Side(role, args.removeFirst());
     }
 
-    private static boolean isResource(String word, Call call) {
-        return !Roles.ALL.contains(Roles.capitalized(word)) || call.cib().exists(word);
+    private static boolean isResource(String arg, Invocation call) {
+        return !Roles.ALL.contains(Roles.capitalized(arg)) || call.cib().exists(arg);
     }
 
-    private static String role(String word, Call call) {
-        String role = Roles.capitalized(word);
+    private static String role(String arg, Invocation call) {
+        String role = Roles.capitalized(arg);
         if (!Roles.ALL.contains(role)) {
             throw InvalidCommand.because(
                     "invalid role value '%s', allowed values are: %s"
-                            .formatted(word, Phrase.list(Roles.ALL)));
+                            .formatted(arg, Phrase.list(Roles.ALL)));
         }
-        OldForms.role(word, call);
-        return Roles.forCib(role, Schema.hasRolesOfToday(call.cib()));
+        Deprecations.role(arg, call);
+        return Roles.forCib(role, Schema.hasCurrentRoleNames(call.cib()));
     }
 
-    private static PcsAnswer add(Side first, Side second, List<String> rest, Call call) {
-        List<String> words = new ArrayList<>(rest);
+    private static PcsResult add(Side first, Side second, List<String> rest, Invocation call) {
+        List<String> args = new ArrayList<>(rest);
         String score =
-                words.isEmpty() || words.getFirst().contains("=")
+                args.isEmpty() || args.getFirst().contains("=")
                         ? Scores.INFINITY
-                        : words.removeFirst();
+                        : args.removeFirst();
         Map<String, String> options = new LinkedHashMap<>();
-        for (String word : words) {
-            Map.Entry<String, String> option = Constraints.option(word);
+        for (String arg : args) {
+            Map.Entry<String, String> option = Constraints.option(arg);
             options.put(option.getKey(), option.getValue());
         }
         ConstraintTargets.require(first.resource(), call);
@@ -146,7 +146,7 @@ final class ColocationCommands {
                                                         score)));
         Element colocation =
                 roles(first, second).with("score", score).withAttributesOf(Element.of("", options));
-        Constraints.refuseDuplicates(colocation, other -> sense(other, call), call);
+        Constraints.refuseDuplicates(colocation, other -> duplicateKey(other, call), call);
         call.cib().add("constraints", colocation);
         return call.done();
     }
@@ -164,20 +164,20 @@ final class ColocationCommands {
                 .with("with-rsc-role", second.role().isEmpty() ? STARTED : second.role());
     }
 
-    private static List<String> sense(Element colocation, Call call) {
-        boolean today = Schema.hasRolesOfToday(call.cib());
+    private static List<String> duplicateKey(Element colocation, Invocation call) {
+        boolean currentRoleNames = Schema.hasCurrentRoleNames(call.cib());
         return List.of(
                 colocation.attribute("rsc", ""),
                 colocation.attribute("with-rsc", ""),
-                Roles.forCib(Roles.capitalized(colocation.attribute("rsc-role", STARTED)), today),
+                Roles.forCib(Roles.capitalized(colocation.attribute("rsc-role", STARTED)), currentRoleNames),
                 Roles.forCib(
-                        Roles.capitalized(colocation.attribute("with-rsc-role", STARTED)), today));
+                        Roles.capitalized(colocation.attribute("with-rsc-role", STARTED)), currentRoleNames));
     }
 
     /** Removes the colocations between two resources, in either direction. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(2, Integer.MAX_VALUE);
+        call.expectArgs(2, Integer.MAX_VALUE);
         Element before = call.cib().section("constraints");
         call.cib()
                 .changeSection(
@@ -188,7 +188,7 @@ final class ColocationCommands {
                                                 one.is(NAME)
                                                         && one.attribute("rsc") != null
                                                         && isBetween(
-                                                                one, call.word(0), call.word(1))));
+                                                                one, call.arg(0), call.arg(1))));
         if (before.equals(call.cib().section("constraints"))) {
             throw InvalidCommand.because("No matching resources found in ordering list");
         }
@@ -201,7 +201,7 @@ final class ColocationCommands {
         return (rsc.equals(one) && with.equals(other)) || (rsc.equals(other) && with.equals(one));
     }
 
-    private static PcsAnswer set(Call call) {
+    private static PcsResult set(Invocation call) {
         call.options().only("-f", "--force");
         ConstraintSets sets = ConstraintSets.parse(call);
         Map<String, String> options = sets.options(Set.of("score"), "colocation", call);

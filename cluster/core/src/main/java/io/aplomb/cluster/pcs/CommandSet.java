@@ -5,5 +5,5 @@ package io.aplomb.cluster.pcs;
 interface CommandSet {
 
     /** Runs the command. @param call the invocation, without the arguments that selected this command @throws InvalidCommand if the command fails */
-    PcsAnswer run(Call call);
+    PcsResult run(Invocation call);
 }

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.pcs;
 
 import io.aplomb.cluster.cib.CibWriter;
-import io.aplomb.cluster.pcs.ClusterOrder.CheckpointAction;
+import io.aplomb.cluster.pcs.ClusterRequest.CheckpointAction;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,61 +36,61 @@ final class ConfigCommands implements CommandSet {
                     "show");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
     /** {@code backup [FILE]}: writes the CIB to a file that {@code restore} accepts. */
-    private static PcsAnswer backup(Call call) {
+    private static PcsResult backup(Invocation call) {
         call.options().only("--force");
-        call.expectWords(0, 1);
+        call.expectArgs(0, 1);
         String text = CibWriter.write(call.cib().root());
-        return call.words().isEmpty()
+        return call.args().isEmpty()
                 ? call.printed(text)
-                : ClusterCommands.order(new ClusterOrder.WriteFile(call.word(0), text), call);
+                : ClusterCommands.delegate(new ClusterRequest.WriteFile(call.arg(0), text), call);
     }
 
-    private static PcsAnswer restore(Call call) {
+    private static PcsResult restore(Invocation call) {
         call.options().only("--local", "--request-timeout");
-        call.expectWords(1, 1);
+        call.expectArgs(1, 1);
         if (call.options().has("--local")) {
             throw InvalidCommand.because(
                     "'--local' has no meaning in Aplomb",
                     "all nodes share one configuration");
         }
-        return ClusterCommands.order(new ClusterOrder.RestoreConfiguration(call.word(0)), call);
+        return ClusterCommands.delegate(new ClusterRequest.RestoreConfiguration(call.arg(0)), call);
     }
 
-    private static PcsAnswer list(Call call) {
+    private static PcsResult list(Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, 0);
-        return ClusterCommands.order(
-                new ClusterOrder.Checkpoint(CheckpointAction.LIST, "", ""), call);
+        call.expectArgs(0, 0);
+        return ClusterCommands.delegate(
+                new ClusterRequest.Checkpoint(CheckpointAction.LIST, "", ""), call);
     }
 
-    private static PcsAnswer one(CheckpointAction action, Call call) {
+    private static PcsResult one(CheckpointAction action, Invocation call) {
         call.options().only();
-        call.expectWords(1, 1);
-        return ClusterCommands.order(
-                new ClusterOrder.Checkpoint(action, number(call.word(0)), ""), call);
+        call.expectArgs(1, 1);
+        return ClusterCommands.delegate(
+                new ClusterRequest.Checkpoint(action, number(call.arg(0)), ""), call);
     }
 
-    private static PcsAnswer difference(Call call) {
+    private static PcsResult difference(Invocation call) {
         call.options().only();
-        call.expectWords(2, 2);
-        return ClusterCommands.order(
-                new ClusterOrder.Checkpoint(
-                        CheckpointAction.DIFF, number(call.word(0)), number(call.word(1))),
+        call.expectArgs(2, 2);
+        return ClusterCommands.delegate(
+                new ClusterRequest.Checkpoint(
+                        CheckpointAction.DIFF, number(call.arg(0)), number(call.arg(1))),
                 call);
     }
 
-    private static String number(String word) {
-        return Optional.of(word)
-                .filter(given -> given.equals(LIVE) || given.matches("\\d{1,9}"))
+    private static String number(String arg) {
+        return Optional.of(arg)
+                .filter(value -> value.equals(LIVE) || value.matches("\\d{1,9}"))
                 .orElseThrow(
                         () ->
                                 InvalidCommand.because(
                                         OptionChecks.invalidValue(
-                                                word, "checkpoint", "a number or '" + LIVE + "'")));
+                                                arg, "checkpoint", "a number or '" + LIVE + "'")));
     }
 }

@@ -8,9 +8,9 @@ final class ConfigText {
 
     private ConfigText() {}
 
-    static PcsAnswer show(Call call) {
+    static PcsResult show(Invocation call) {
         call.options().only("-f", "--corosync_conf");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         CibEdit cib = call.cib();
         List<String> lines = new ArrayList<>();
         String name = PropertyCommands.configured(cib).getOrDefault("cluster-name", "");

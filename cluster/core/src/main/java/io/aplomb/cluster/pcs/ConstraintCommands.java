@@ -28,18 +28,18 @@ final class ConstraintCommands implements CommandSet {
                     "config");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
-    private static PcsAnswer oldConfig(Call call) {
-        OldForms.command("constraint config", call);
+    private static PcsResult oldConfig(Invocation call) {
+        Deprecations.command("constraint config", call);
         return config(call);
     }
 
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         call.options().only("-f", "--full", "--all", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         if (call.options().outputFormat("text", "json").equals("json")) {
             return call.printed(
                     ConstraintJson.of(
@@ -68,11 +68,11 @@ final class ConstraintCommands implements CommandSet {
     }
 
     /** {@code delete ID...}: deletes constraints or their rules, atomically. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         boolean missing = false;
-        for (String id : call.words()) {
+        for (String id : call.args()) {
             if (!deleted(id, call.cib())) {
                 call.reports().error("Unable to find constraint - '" + id + "'");
                 missing = true;
@@ -100,11 +100,11 @@ final class ConstraintCommands implements CommandSet {
     }
 
     /** {@code ref RESOURCE...}: lists the constraints that refer to a resource. */
-    private static PcsAnswer references(Call call) {
+    private static PcsResult references(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         StringBuilder out = new StringBuilder();
-        for (String resource : call.words()) {
+        for (String resource : call.args()) {
             out.append("Resource: ").append(resource).append('\n');
             List<String> found = references(resource, call.cib());
             if (found.isEmpty()) {

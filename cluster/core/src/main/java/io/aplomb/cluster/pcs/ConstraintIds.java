@@ -8,7 +8,7 @@ final class ConstraintIds {
     private ConstraintIds() {}
 
     /** Rejects an invalid or duplicate id, with the message of pcs's older commands. */
-    static void requireNew(String id, String description, Call call) {
+    static void requireNew(String id, String description, Invocation call) {
         requireForm(id, description);
         if (call.cib().exists(id)) {
             throw InvalidCommand.because(
@@ -17,7 +17,7 @@ final class ConstraintIds {
     }
 
     /** Like {@link #requireNew}, with the message of pcs's set and ticket commands. */
-    static void requireNewInSet(String id, Call call) {
+    static void requireNewInSet(String id, Invocation call) {
         requireForm(id, "constraint id");
         if (call.cib().exists(id)) {
             throw InvalidCommand.because("'" + id + "' already exists");

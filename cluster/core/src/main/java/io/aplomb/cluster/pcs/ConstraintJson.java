@@ -33,7 +33,7 @@ final class ConstraintJson {
             lists.put(list, plain);
             lists.put(list + "_set", withSets);
         }
-        return Json.text(lists) + "\n";
+        return PcsJson.text(lists) + "\n";
     }
 
     private static Map<String, Object> plain(Element constraint) {

@@ -30,8 +30,8 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
     record ResourceSet(List<String> resources, Map<String, String> options) {}
 
     /** Parses the arguments after {@code set}. */
-    static ConstraintSets parse(Call call) {
-        List<List<String>> parts = split(call.words(), "setoptions");
+    static ConstraintSets parse(Invocation call) {
+        List<List<String>> parts = split(call.args(), "setoptions");
         if (parts.size() > 2) {
             throw InvalidCommand.because("Keyword 'setoptions' may be mentioned at most once");
         }
@@ -39,32 +39,32 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
             throw InvalidCommand.usage();
         }
         List<ResourceSet> sets = new ArrayList<>();
-        for (List<String> words : split(parts.getFirst(), "set")) {
-            List<String> resources = words.stream().filter(word -> word.indexOf('=') < 0).toList();
-            List<String> options = words.stream().filter(word -> word.indexOf('=') >= 0).toList();
-            sets.add(new ResourceSet(resources, Words.pairs(options)));
+        for (List<String> args : split(parts.getFirst(), "set")) {
+            List<String> resources = args.stream().filter(arg -> arg.indexOf('=') < 0).toList();
+            List<String> options = args.stream().filter(arg -> arg.indexOf('=') >= 0).toList();
+            sets.add(new ResourceSet(resources, PcsArguments.pairs(options)));
         }
         if (sets.stream().anyMatch(set -> set.resources().isEmpty())) {
             throw InvalidCommand.usage();
         }
-        return new ConstraintSets(sets, parts.size() < 2 ? Map.of() : Words.pairs(parts.getLast()));
+        return new ConstraintSets(sets, parts.size() < 2 ? Map.of() : PcsArguments.pairs(parts.getLast()));
     }
 
-    private static List<List<String>> split(List<String> words, String separator) {
+    private static List<List<String>> split(List<String> args, String separator) {
         List<List<String>> parts = new ArrayList<>();
         parts.add(new ArrayList<>());
-        for (String word : words) {
-            if (word.equals(separator)) {
+        for (String arg : args) {
+            if (arg.equals(separator)) {
                 parts.add(new ArrayList<>());
             } else {
-                parts.getLast().add(word);
+                parts.getLast().add(arg);
             }
         }
         return parts;
     }
 
     /** Returns the validated constraint options, including an id. @param allowed the allowed options other than the id @param kind the constraint kind, for generating the id */
-    Map<String, String> options(Set<String> allowed, String kind, Call call) {
+    Map<String, String> options(Set<String> allowed, String kind, Invocation call) {
         Set<String> names = new TreeSet<>(allowed);
         names.add("id");
         Constraints.requireOptions(constraintOptions.keySet(), names);
@@ -84,7 +84,7 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
     }
 
     /** Adds the constraint. */
-    PcsAnswer add(String name, Map<String, String> options, Call call) {
+    PcsResult add(String name, Map<String, String> options, Invocation call) {
         Element constraint = Element.of(name, options);
         for (ResourceSet set : sets) {
             check(set.options(), call);
@@ -109,7 +109,7 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
         return call.done();
     }
 
-    private static void check(Map<String, String> options, Call call) {
+    private static void check(Map<String, String> options, Invocation call) {
         Reports reports = call.reports();
         List<String> unknown = OptionChecks.unknown(options.keySet(), OPTIONS.keySet());
         if (!unknown.isEmpty()) {
@@ -128,10 +128,10 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
         reports.stopOnErrors();
     }
 
-    private static Element element(ResourceSet set, String constraintId, Call call) {
+    private static Element element(ResourceSet set, String constraintId, Invocation call) {
         Map<String, String> attributes = new LinkedHashMap<>(set.options());
         attributes.computeIfPresent(
-                ROLE, (name, role) -> Roles.forCib(role, Schema.hasRolesOfToday(call.cib())));
+                ROLE, (name, role) -> Roles.forCib(role, Schema.hasCurrentRoleNames(call.cib())));
         attributes.put("id", call.cib().newId(constraintId + "_set"));
         List<Element> references = new ArrayList<>();
         for (String resource : set.resources()) {

@@ -10,43 +10,43 @@ import java.util.Set;
 /** Validates the resources that a constraint refers to. For a member of a clone or bundle, the constraint must name the clone or bundle unless {@code --force} is set. */
 final class ConstraintTargets {
 
-    private static final Set<String> WHOLES = Set.of("clone", "master", "bundle");
-    private static final Set<String> PARTS = Set.of("primitive", "group");
+    private static final Set<String> CONTAINERS = Set.of("clone", "master", "bundle");
+    private static final Set<String> MEMBERS = Set.of("primitive", "group");
     private static final Set<String> ALL =
             Set.of("clone", "master", "bundle", "primitive", "group");
 
     private ConstraintTargets() {}
 
     /** Rejects a resource that a plain constraint cannot refer to, with pcs's message for those. */
-    static void require(String id, Call call) {
+    static void require(String id, Invocation call) {
         if (call.cib().find(id, ALL).isEmpty()) {
             throw unknown("Resource '" + id + "' does not exist", id, call);
         }
-        Optional<Element> whole = wholeOf(id, call.cib());
-        if (whole.isPresent() && !call.options().force()) {
+        Optional<Element> container = containerOf(id, call.cib());
+        if (container.isPresent() && !call.options().force()) {
             throw InvalidCommand.because(
                     "%s is a %s resource, you should use the %s id: %s when adding constraints. Use"
                                     .formatted(
                                             id,
-                                            kind(whole.get()),
-                                            kind(whole.get()),
-                                            whole.get().id())
+                                            kind(container.get()),
+                                            kind(container.get()),
+                                            container.get().id())
                             + " --force to override.");
         }
     }
 
     /** Like {@link #require}, for sets and tickets. With {@code --force}, a clone or bundle member produces a warning. */
-    static void requireInSet(String id, Call call) {
+    static void requireInSet(String id, Invocation call) {
         if (call.cib().find(id, ALL).isEmpty()) {
             throw unknown(missingInSet(id, call.cib()), id, call);
         }
-        Optional<Element> whole = wholeOf(id, call.cib());
-        if (whole.isPresent()) {
-            String kind = kind(whole.get());
+        Optional<Element> container = containerOf(id, call.cib());
+        if (container.isPresent()) {
+            String kind = kind(container.get());
             call.reports()
                     .forceable(
                             "%s is a %s resource, you should use the %s id: %s when adding constraints"
-                                    .formatted(id, kind, kind, whole.get().id()));
+                                    .formatted(id, kind, kind, container.get().id()));
             if (!call.options().force()) {
                 throw InvalidCommand.reported();
             }
@@ -60,7 +60,7 @@ final class ConstraintTargets {
                 : kinds + " '" + id + "' does not exist";
     }
 
-    private static InvalidCommand unknown(String reason, String id, Call call) {
+    private static InvalidCommand unknown(String reason, String id, Invocation call) {
         List<String> names = new ArrayList<>();
         call.cib().all(element -> ALL.contains(element.name())).forEach(e -> names.add(e.id()));
         return Suggestions.nearest(id, names)
@@ -69,22 +69,22 @@ final class ConstraintTargets {
     }
 
     /** Returns the clone or bundle that contains a resource; empty for a clone or bundle itself. */
-    private static Optional<Element> wholeOf(String id, CibEdit cib) {
-        if (cib.find(id, PARTS).isEmpty()) {
+    private static Optional<Element> containerOf(String id, CibEdit cib) {
+        if (cib.find(id, MEMBERS).isEmpty()) {
             return Optional.empty();
         }
-        Optional<Element> around = cib.parentOf(id);
-        while (around.isPresent() && !around.get().id().isEmpty()) {
-            if (WHOLES.contains(around.get().name())) {
-                return around;
+        Optional<Element> ancestor = cib.parentOf(id);
+        while (ancestor.isPresent() && !ancestor.get().id().isEmpty()) {
+            if (CONTAINERS.contains(ancestor.get().name())) {
+                return ancestor;
             }
-            around = cib.parentOf(around.get().id());
+            ancestor = cib.parentOf(ancestor.get().id());
         }
         return Optional.empty();
     }
 
-    private static String kind(Element whole) {
-        return whole.is("bundle") ? "bundle" : "clone";
+    private static String kind(Element container) {
+        return container.is("bundle") ? "bundle" : "clone";
     }
 
     /** Rejects resources of the same group, because the group already orders them. */

@@ -14,7 +14,7 @@ final class ConstraintText {
             "duplicate constraint already exists, use --force to override\n";
 
     private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
-    private static final Set<String> ORDER_TOLD =
+    private static final Set<String> ORDER_MAIN_ATTRIBUTES =
             Set.of(
                     "first",
                     "then",
@@ -65,39 +65,39 @@ final class ConstraintText {
     }
 
     private static String order(Element order, boolean ids) {
-        List<String> words = new ArrayList<>();
-        words.add(order.attribute("first-action", ""));
-        words.add(order.attribute("first", ""));
-        words.add("then");
-        words.add(order.attribute("then-action", ""));
-        words.add(order.attribute("then", ""));
+        List<String> tokens = new ArrayList<>();
+        tokens.add(order.attribute("first-action", ""));
+        tokens.add(order.attribute("first", ""));
+        tokens.add("then");
+        tokens.add(order.attribute("then-action", ""));
+        tokens.add(order.attribute("then", ""));
         String kind = order.attribute("kind", "");
         String score = order.attribute("score", "");
         if (kind.isEmpty() && !score.isEmpty()) {
-            words.add("(score:" + score + ")");
+            tokens.add("(score:" + score + ")");
         } else {
-            words.add("(kind:" + (kind.isEmpty() ? "Mandatory" : kind) + ")");
+            tokens.add("(kind:" + (kind.isEmpty() ? "Mandatory" : kind) + ")");
         }
         String symmetrical = order.attribute("symmetrical");
         if (symmetrical != null && !TRUE.contains(symmetrical.toLowerCase(Locale.ROOT))) {
-            words.add("(non-symmetrical)");
+            tokens.add("(non-symmetrical)");
         }
         List<String> options = new ArrayList<>();
         order.attributes()
                 .forEach(
                         (name, value) -> {
-                            if (!ORDER_TOLD.contains(name)) {
+                            if (!ORDER_MAIN_ATTRIBUTES.contains(name)) {
                                 options.add(name + "=" + value);
                             }
                         });
         if (!options.isEmpty()) {
-            words.add("(Options: " + String.join(" ", options) + ")");
+            tokens.add("(Options: " + String.join(" ", options) + ")");
         }
         if (ids) {
-            words.add("(id:" + order.id() + ")");
+            tokens.add("(id:" + order.id() + ")");
         }
-        words.removeIf(String::isEmpty);
-        return String.join(" ", words);
+        tokens.removeIf(String::isEmpty);
+        return String.join(" ", tokens);
     }
 
     private static String colocation(Element colocation, boolean ids) {
@@ -113,7 +113,7 @@ final class ConstraintText {
                         (name, value) -> {
                             if (!Set.of("rsc", "with-rsc", "id", "score").contains(name)) {
                                 line.append(" (").append(name).append(':');
-                                line.append(told(name, value)).append(')');
+                                line.append(displayValue(name, value)).append(')');
                             }
                         });
         if (ids) {
@@ -123,50 +123,50 @@ final class ConstraintText {
     }
 
     private static String ticket(Element ticket, boolean ids) {
-        List<String> words = new ArrayList<>();
-        words.add(Roles.primary(ticket.attribute("rsc-role", "")));
-        words.add(ticket.attribute("rsc", ""));
-        words.addAll(options(ticket.without("rsc").without("rsc-role"), ids));
-        words.removeIf(String::isEmpty);
-        return String.join(" ", words);
+        List<String> tokens = new ArrayList<>();
+        tokens.add(Roles.primary(ticket.attribute("rsc-role", "")));
+        tokens.add(ticket.attribute("rsc", ""));
+        tokens.addAll(options(ticket.without("rsc").without("rsc-role"), ids));
+        tokens.removeIf(String::isEmpty);
+        return String.join(" ", tokens);
     }
 
     private static String withSets(Element constraint, boolean ids) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         for (Element set : constraint.children(SETS)) {
-            words.add("set");
-            set.children("resource_ref").forEach(reference -> words.add(reference.id()));
-            words.addAll(options(set, ids));
+            tokens.add("set");
+            set.children("resource_ref").forEach(reference -> tokens.add(reference.id()));
+            tokens.addAll(options(set, ids));
         }
         List<String> own = options(constraint, false);
         if (!own.isEmpty()) {
-            words.add("setoptions");
-            words.addAll(own);
+            tokens.add("setoptions");
+            tokens.addAll(own);
         }
         if (ids) {
-            words.add("(id:" + constraint.id() + ")");
+            tokens.add("(id:" + constraint.id() + ")");
         }
-        return String.join(" ", words);
+        return String.join(" ", tokens);
     }
 
     /** Returns an attribute value for display, using the current role names. */
-    private static String told(String name, String value) {
+    private static String displayValue(String name, String value) {
         return name.endsWith("role") ? Roles.primary(value) : value;
     }
 
     /** Returns the attributes as sorted {@code name=value} tokens, followed by the id. */
     private static List<String> options(Element element, boolean ids) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         new TreeMap<>(element.attributes())
                 .forEach(
                         (name, value) -> {
                             if (!name.equals("id")) {
-                                words.add(name + "=" + told(name, value));
+                                tokens.add(name + "=" + displayValue(name, value));
                             }
                         });
         if (ids) {
-            words.add("(id:" + element.id() + ")");
+            tokens.add("(id:" + element.id() + ")");
         }
-        return words;
+        return tokens;
     }
 }

@@ -17,9 +17,9 @@ final class Constraints {
     private Constraints() {}
 
     /** Implements {@code config} for one kind of constraint. */
-    static PcsAnswer config(Call call, String heading, String name) {
+    static PcsResult config(Invocation call, String heading, String name) {
         call.options().only("-f", "--full", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         if (call.options().outputFormat("text", "json").equals("json")) {
             return call.printed(ConstraintJson.of(call.cib(), List.of(name)));
         }
@@ -29,24 +29,24 @@ final class Constraints {
     }
 
     /** Parses a {@code name=value} argument with a non-empty value. */
-    static Map.Entry<String, String> option(String word) {
-        int equals = word.indexOf('=');
+    static Map.Entry<String, String> option(String arg) {
+        int equals = arg.indexOf('=');
         if (equals < 0) {
-            throw InvalidCommand.because("missing value of '" + word + "' option");
+            throw InvalidCommand.because("missing value of '" + arg + "' option");
         }
         if (equals == 0) {
-            throw InvalidCommand.because("missing key in '" + word + "' option");
+            throw InvalidCommand.because("missing key in '" + arg + "' option");
         }
-        String name = word.substring(0, equals);
-        if (equals == word.length() - 1) {
+        String name = arg.substring(0, equals);
+        if (equals == arg.length() - 1) {
             throw InvalidCommand.because("value of '" + name + "' option is empty");
         }
-        return Map.entry(name, word.substring(equals + 1));
+        return Map.entry(name, arg.substring(equals + 1));
     }
 
     /** Rejects option names that the schema does not allow. */
-    static void requireOptions(Collection<String> given, Collection<String> allowed) {
-        List<String> unknown = OptionChecks.unknown(given, allowed);
+    static void requireOptions(Collection<String> names, Collection<String> allowed) {
+        List<String> unknown = OptionChecks.unknown(names, allowed);
         if (!unknown.isEmpty()) {
             throw InvalidCommand.because(OptionChecks.invalidNames(unknown, allowed, ""));
         }
@@ -61,13 +61,13 @@ final class Constraints {
     }
 
     /** Rejects a plain constraint that duplicates an existing one, unless forced. */
-    static void refuseDuplicates(Element added, Function<Element, List<String>> sense, Call call) {
+    static void refuseDuplicates(Element added, Function<Element, List<String>> duplicateKey, Invocation call) {
         if (call.options().force()) {
             return;
         }
         List<String> found = new ArrayList<>();
         for (Element other : call.cib().section("constraints").children(added.name())) {
-            if (other.child(SET).isEmpty() && sense.apply(other).equals(sense.apply(added))) {
+            if (other.child(SET).isEmpty() && duplicateKey.apply(other).equals(duplicateKey.apply(added))) {
                 found.add("  " + ConstraintText.line(other, true));
             }
         }
@@ -77,7 +77,7 @@ final class Constraints {
     }
 
     /** Like {@link #refuseDuplicates}, for sets and tickets, where pcs uses a different message. */
-    static void reportDuplicates(Element added, Predicate<Element> same, Call call) {
+    static void reportDuplicates(Element added, Predicate<Element> same, Invocation call) {
         List<String> found = new ArrayList<>();
         for (Element other : call.cib().section("constraints").children(added.name())) {
             if (same.test(other)) {

@@ -51,8 +51,8 @@ final class DefaultsCommands implements CommandSet {
     }
 
     @Override
-    public PcsAnswer run(Call call) {
-        if (!call.words().isEmpty() && call.word(0).contains("=")) { // pcs 0.9 syntax.
+    public PcsResult run(Invocation call) {
+        if (!call.args().isEmpty() && call.arg(0).contains("=")) { // pcs 0.9 syntax.
             call.reports()
                     .deprecation(
                             "This command is deprecated and will be removed. Please use 'pcs "
@@ -63,12 +63,12 @@ final class DefaultsCommands implements CommandSet {
         return router.run(call);
     }
 
-    private List<Element> sets(Call call) {
+    private List<Element> sets(Invocation call) {
         return call.cib().section(section).children(Pairs.META);
     }
 
-    private PcsAnswer update(Call call) {
-        Map<String, String> pairs = Words.pairs(call.words());
+    private PcsResult update(Invocation call) {
+        Map<String, String> pairs = PcsArguments.pairs(call.args());
         if (pairs.isEmpty()) {
             return call.done();
         }
@@ -125,20 +125,20 @@ final class DefaultsCommands implements CommandSet {
         return set.withChildren(children);
     }
 
-    private PcsAnswer create(Call call) {
+    private PcsResult create(Invocation call) {
         call.options().only("-f", "--force");
         Set<String> keywords = Set.of("meta", "rule");
-        Words.Groups groups = Words.group(call.words(), keywords).once(keywords);
-        Map<String, String> meta = Words.pairs(groups.words("meta"));
-        Map<String, String> options = Words.pairs(groups.first());
+        PcsArguments.Groups groups = PcsArguments.group(call.args(), keywords).once(keywords);
+        Map<String, String> meta = PcsArguments.pairs(groups.args("meta"));
+        Map<String, String> options = PcsArguments.pairs(groups.first());
         Reports reports = call.reports();
         CibEdit cib = call.cib();
         checkOptions(options, call);
         DefaultsRuleElements elements = new DefaultsRuleElements(cib, reports);
         Optional<DefaultsRule.Part> rule =
-                groups.words("rule").isEmpty()
+                groups.args("rule").isEmpty()
                         ? Optional.empty()
-                        : Optional.of(DefaultsRule.parse(String.join(" ", groups.words("rule"))));
+                        : Optional.of(DefaultsRule.parse(String.join(" ", groups.args("rule"))));
         rule.ifPresent(part -> elements.check(part, section.equals("op_defaults")));
         reports.stopOnErrors();
         Map<String, String> attributes = new LinkedHashMap<>();
@@ -160,7 +160,7 @@ final class DefaultsCommands implements CommandSet {
     }
 
     /** Rejects unknown options even with {@code --force}, because the schema would reject them. */
-    private static void checkOptions(Map<String, String> options, Call call) {
+    private static void checkOptions(Map<String, String> options, Invocation call) {
         Reports reports = call.reports();
         Validation.unknownNames(options.keySet(), Set.of("id", "score"), "")
                 .forEach(
@@ -180,7 +180,7 @@ final class DefaultsCommands implements CommandSet {
     }
 
     /** Returns the sets with the given ids, and reports ids that are not sets. */
-    private List<Element> find(List<String> ids, Call call) {
+    private List<Element> find(List<String> ids, Invocation call) {
         List<Element> found = new ArrayList<>();
         for (String id : ids) {
             Optional<Element> set =
@@ -199,30 +199,30 @@ final class DefaultsCommands implements CommandSet {
         return found;
     }
 
-    private PcsAnswer delete(Call call) {
+    private PcsResult delete(Invocation call) {
         call.options().only("-f");
-        find(call.words(), call).forEach(set -> call.cib().remove(set.id()));
+        find(call.args(), call).forEach(set -> call.cib().remove(set.id()));
         return call.done();
     }
 
-    private PcsAnswer updateSet(Call call) {
+    private PcsResult updateSet(Invocation call) {
         call.options().only("-f");
-        String id = call.word(0);
-        Words.Groups groups =
-                Words.group(call.from(1).words(), Set.of("meta")).once(Set.of("meta"));
+        String id = call.arg(0);
+        PcsArguments.Groups groups =
+                PcsArguments.group(call.from(1).args(), Set.of("meta")).once(Set.of("meta"));
         if (!groups.first().isEmpty()) {
             throw InvalidCommand.usage();
         }
-        Map<String, String> pairs = Words.pairs(groups.words("meta"));
+        Map<String, String> pairs = PcsArguments.pairs(groups.args("meta"));
         find(List.of(id), call);
         call.cib().change(id, set -> changed(set, pairs, call.cib()));
         call.reports().warning(OVERRIDDEN);
         return call.done();
     }
 
-    private PcsAnswer show(Call call) {
-        call.expectWords(0, 0);
-        Options options = call.options();
+    private PcsResult show(Invocation call) {
+        call.expectArgs(0, 0);
+        PcsOptions options = call.options();
         options.only("-f", "--all", "--full", "--no-expire-check", "--output-format");
         List<Element> sets = sets(call);
         if (options.outputFormat("text", "json").equals("json")) {
@@ -233,13 +233,13 @@ final class DefaultsCommands implements CommandSet {
         }
         List<String> lines = new ArrayList<>();
         for (Element set : sets) {
-            boolean over =
+            boolean expired =
                     !options.has("--no-expire-check")
                             && set.child("rule")
-                                    .filter(rule -> RuleTime.isOver(rule, call.request().now()))
+                                    .filter(rule -> RuleExpiry.isExpired(rule, call.request().now()))
                                     .isPresent();
-            if (!over || options.has("--all")) {
-                append(set, over, options.has("--full"), lines);
+            if (!expired || options.has("--all")) {
+                append(set, expired, options.has("--full"), lines);
             }
         }
         return call.printed(lines.isEmpty() ? "\n" : String.join("\n", lines) + "\n");
@@ -265,7 +265,7 @@ final class DefaultsCommands implements CommandSet {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("instance_attributes", List.of());
         json.put(Pairs.META, all);
-        return Json.text(json);
+        return PcsJson.text(json);
     }
 
     /** Returns the lines of all sets in a section, with ids and including expired sets. */
@@ -277,9 +277,9 @@ final class DefaultsCommands implements CommandSet {
         return lines.isEmpty() ? List.of("No defaults set") : lines;
     }
 
-    private static void append(Element set, boolean over, boolean ids, List<String> lines) {
+    private static void append(Element set, boolean expired, boolean ids, List<String> lines) {
         StringBuilder heading = new StringBuilder("Meta Attrs");
-        heading.append(over ? " (expired): " : ": ").append(set.id());
+        heading.append(expired ? " (expired): " : ": ").append(set.id());
         new TreeMap<>(set.attributes())
                 .forEach(
                         (name, value) -> {
@@ -289,6 +289,6 @@ final class DefaultsCommands implements CommandSet {
                         });
         lines.add(heading.toString());
         PairText.sorted(set).forEach(line -> lines.add("  " + line));
-        set.child("rule").ifPresent(rule -> lines.addAll(RuleText.lines(rule, ids, over, 2)));
+        set.child("rule").ifPresent(rule -> lines.addAll(RuleText.lines(rule, ids, expired, 2)));
     }
 }

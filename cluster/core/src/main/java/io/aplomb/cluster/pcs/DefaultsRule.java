@@ -20,7 +20,7 @@ final class DefaultsRule {
 
     private static final Set<String> COMPARISONS = Set.of("eq", "ne", "gte", "gt", "lte", "lt");
     private static final Set<String> TYPES = Set.of("string", "integer", "number", "version");
-    private static final Pattern WORD = Pattern.compile("[^\\s()]+");
+    private static final Pattern TOKEN = Pattern.compile("[^\\s()]+");
     private static final Pattern RESOURCE =
             Pattern.compile("([^\\s:()]+)?:([^\\s:()]+)?:([^\\s:()]+)?");
     private static final Pattern INTERVAL = Pattern.compile("(?i:interval)=(\\d+[A-Za-z]*)");
@@ -65,14 +65,14 @@ final class DefaultsRule {
     static Part parse(String text) {
         DefaultsRule parser = new DefaultsRule(text);
         Part part = parser.expression();
-        if (part == null || parser.atNext() < text.length()) {
+        if (part == null || parser.nextTokenStart() < text.length()) {
             throw parser.error();
         }
         return part.kind() == Kind.RULE ? part : rule("and", List.of(part));
     }
 
     private InvalidCommand error() {
-        int column = atNext() + 1;
+        int column = nextTokenStart() + 1;
         return InvalidCommand.because(
                         "'%s' is not a valid rule expression, parse error near or after line 1 column %d%n  %s%n  %s^"
                                 .formatted(text, column, text, "-".repeat(column - 1)))
@@ -83,7 +83,7 @@ final class DefaultsRule {
         return new Part(Kind.RULE, Map.of("boolean-op", operator), List.of(), children);
     }
 
-    private int atNext() {
+    private int nextTokenStart() {
         int at = position;
         while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
             at++;
@@ -92,7 +92,7 @@ final class DefaultsRule {
     }
 
     private String take(Pattern pattern) {
-        Matcher matcher = pattern.matcher(text).region(atNext(), text.length());
+        Matcher matcher = pattern.matcher(text).region(nextTokenStart(), text.length());
         if (!matcher.lookingAt()) {
             return "";
         }
@@ -103,9 +103,9 @@ final class DefaultsRule {
     /** Consumes the next token if it is one of the keywords and returns it in lower case; otherwise returns the empty string. */
     private String takeKeyword(Set<String> keywords) {
         int before = position;
-        String word = take(WORD).toLowerCase(Locale.ROOT);
-        if (keywords.contains(word)) {
-            return word;
+        String token = take(TOKEN).toLowerCase(Locale.ROOT);
+        if (keywords.contains(token)) {
+            return token;
         }
         position = before;
         return "";
@@ -146,13 +146,13 @@ final class DefaultsRule {
 
     private @Nullable Part operand() {
         int before = position;
-        int at = atNext();
+        int at = nextTokenStart();
         if (at < text.length() && text.charAt(at) == '(' && depth < MAX_DEPTH) {
             position = at + 1;
             depth++;
             Part inner = expression();
             depth--;
-            int end = atNext();
+            int end = nextTokenStart();
             if (inner == null || end >= text.length() || text.charAt(end) != ')') {
                 throw error();
             }
@@ -201,7 +201,7 @@ final class DefaultsRule {
     }
 
     private @Nullable Part resource() {
-        Matcher name = RESOURCE.matcher(take(WORD));
+        Matcher name = RESOURCE.matcher(take(TOKEN));
         if (!name.matches()) {
             return null;
         }
@@ -216,7 +216,7 @@ final class DefaultsRule {
     }
 
     private @Nullable Part operation() {
-        String name = take(WORD);
+        String name = take(TOKEN);
         if (name.isEmpty()) {
             return null;
         }
@@ -230,25 +230,25 @@ final class DefaultsRule {
     }
 
     private @Nullable Part unary(String operator) {
-        String name = take(WORD);
+        String name = take(TOKEN);
         return name.isEmpty()
                 ? null
                 : leaf(Kind.ATTRIBUTE, pairs("operation", operator, "attribute", name));
     }
 
     private @Nullable Part comparison() {
-        String name = take(WORD);
+        String name = take(TOKEN);
         String operator = takeKeyword(COMPARISONS);
         if (name.isEmpty() || operator.isEmpty()) {
             return null;
         }
         int before = position;
         String type = takeKeyword(TYPES);
-        String value = take(WORD);
+        String value = take(TOKEN);
         if (value.isEmpty() && !type.isEmpty()) { // The value happens to be a type name.
             position = before;
             type = "";
-            value = take(WORD);
+            value = take(TOKEN);
         }
         if (value.isEmpty()) {
             return null;
@@ -267,9 +267,9 @@ final class DefaultsRule {
             return range();
         }
         int before = position;
-        boolean typed = !takeKeyword(TYPES).isEmpty() && !take(WORD).isEmpty();
+        boolean typed = !takeKeyword(TYPES).isEmpty() && !take(TOKEN).isEmpty();
         position = before;
-        String date = operator.isEmpty() || typed ? "" : take(WORD);
+        String date = operator.isEmpty() || typed ? "" : take(TOKEN);
         return date.isEmpty()
                 ? null
                 : leaf(
@@ -284,7 +284,7 @@ final class DefaultsRule {
     private @Nullable Part range() {
         Map<String, String> attributes = pairs("operation", "in_range");
         int before = position;
-        String start = take(WORD);
+        String start = take(TOKEN);
         if (takes("to")) {
             attributes.put("start", start);
         } else {
@@ -297,7 +297,7 @@ final class DefaultsRule {
             List<Map.Entry<String, String>> parts = parts();
             return parts.isEmpty() ? null : new Part(Kind.DATE, attributes, parts, List.of());
         }
-        String end = take(WORD);
+        String end = take(TOKEN);
         if (end.isEmpty()) {
             return null;
         }
@@ -324,10 +324,10 @@ final class DefaultsRule {
         return parts;
     }
 
-    private static Map<String, String> pairs(String... words) {
+    private static Map<String, String> pairs(String... namesAndValues) {
         Map<String, String> pairs = new LinkedHashMap<>();
-        for (int i = 0; i < words.length; i += 2) {
-            pairs.put(words[i], words[i + 1]);
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            pairs.put(namesAndValues[i], namesAndValues[i + 1]);
         }
         return pairs;
     }

@@ -183,16 +183,16 @@ final class DefaultsRuleElements {
         Validation.unknownNames(values(part).keySet(), LIMITS.keySet(), type)
                 .forEach(reports::error);
         Collection<String> seen = new LinkedHashSet<>();
-        Set<String> twice = new TreeSet<>();
+        Set<String> duplicates = new TreeSet<>();
         part.dateParts()
                 .forEach(
                         entry -> {
                             if (!seen.add(entry.getKey())) {
-                                twice.add(entry.getKey());
+                                duplicates.add(entry.getKey());
                             }
                         });
-        if (!twice.isEmpty()) {
-            reports.error("Duplicate options in a single (sub)expression: " + Phrase.list(twice));
+        if (!duplicates.isEmpty()) {
+            reports.error("Duplicate options in a single (sub)expression: " + Phrase.list(duplicates));
         }
     }
 

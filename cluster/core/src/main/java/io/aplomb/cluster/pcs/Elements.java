@@ -34,8 +34,8 @@ final class Elements {
         return Optional.empty();
     }
 
-    private static boolean contains(Element around, Element wanted) {
-        return around.children().stream()
+    private static boolean contains(Element ancestor, Element wanted) {
+        return ancestor.children().stream()
                 .anyMatch(child -> child.equals(wanted) || contains(child, wanted));
     }
 

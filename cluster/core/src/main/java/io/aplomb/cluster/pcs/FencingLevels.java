@@ -36,12 +36,12 @@ final class FencingLevels {
     }
 
     /** {@code add LEVEL TARGET DEVICE...}. */
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("-f", "--force");
-        call.expectWords(3, Integer.MAX_VALUE);
-        String index = call.word(0);
-        FencingTarget target = FencingTarget.parse(call.word(1));
-        List<String> devices = devices(call.from(2).words(), call);
+        call.expectArgs(3, Integer.MAX_VALUE);
+        String index = call.arg(0);
+        FencingTarget target = FencingTarget.parse(call.arg(1));
+        List<String> devices = devices(call.from(2).args(), call);
         warnOfResources(devices, call);
         Reports reports = call.reports();
         boolean positive = index.matches("\\+?0*[1-9]\\d{0,8}");
@@ -54,7 +54,7 @@ final class FencingLevels {
         if (!find(index, target, devices, call.cib()).isEmpty()) {
             reports.error(
                     "Fencing level for '%s' at level '%s' with device(s) %s already exists"
-                            .formatted(target.told(), index, Phrase.list(devices)));
+                            .formatted(target.displayName(), index, Phrase.list(devices)));
             reports.stopOnErrors();
         }
         String number = String.valueOf(Integer.parseInt(index));
@@ -69,18 +69,18 @@ final class FencingLevels {
     }
 
     /** Returns the device ids from the arguments, which may also use the deprecated comma separator. */
-    private static List<String> devices(List<String> words, Call call) {
-        if (words.stream().anyMatch(word -> word.contains(","))) {
+    private static List<String> devices(List<String> args, Invocation call) {
+        if (args.stream().anyMatch(arg -> arg.contains(","))) {
             call.reports().deprecation(COMMAS);
         }
-        return List.of(String.join(",", words).split(",", -1));
+        return List.of(String.join(",", args).split(",", -1));
     }
 
     private static final String COMMAS =
             "Delimiting stonith devices with ',' is deprecated and will be removed. Please use a"
                     + " space to delimit stonith devices.";
 
-    private static void warnOfResources(List<String> devices, Call call) {
+    private static void warnOfResources(List<String> devices, Invocation call) {
         boolean any =
                 new ResourceTree(call.cib())
                         .expand(devices).stream().anyMatch(found -> !ResourceTree.isStonith(found));
@@ -89,7 +89,7 @@ final class FencingLevels {
         }
     }
 
-    private static void checkNode(FencingTarget target, Call call) {
+    private static void checkNode(FencingTarget target, Invocation call) {
         boolean missing =
                 target.type().equals(FencingTarget.NODE)
                         && !NodeNames.all(call.cib()).contains(target.value());
@@ -101,7 +101,7 @@ final class FencingLevels {
         }
     }
 
-    private static void checkDevices(List<String> devices, boolean forceable, Call call) {
+    private static void checkDevices(List<String> devices, boolean forceable, Invocation call) {
         Set<String> missing = new TreeSet<>();
         for (String device : devices) {
             Reports found = new Reports(false);
@@ -147,18 +147,18 @@ final class FencingLevels {
     private record Selection(@Nullable FencingTarget target, List<String> devices) {
 
         /** {@code [target TARGET] [stonith DEVICE...]}. */
-        static Selection parse(List<String> words) {
-            Words.Groups groups = Words.group(words, KEYWORDS);
+        static Selection parse(List<String> args) {
+            PcsArguments.Groups groups = PcsArguments.group(args, KEYWORDS);
             if (!groups.first().isEmpty()) {
                 throw InvalidCommand.usage();
             }
-            List<String> targets = groups.words("target");
+            List<String> targets = groups.args("target");
             if (targets.size() > 1) {
                 throw InvalidCommand.because("At most one target can be specified");
             }
             FencingTarget target =
                     targets.isEmpty() ? null : FencingTarget.parse(targets.getFirst());
-            List<String> devices = groups.words("stonith");
+            List<String> devices = groups.args("stonith");
             List<String> missing = new ArrayList<>();
             if (groups.has("target") && targets.isEmpty()) {
                 missing.add("'target'");
@@ -175,14 +175,14 @@ final class FencingLevels {
     }
 
     /** {@code clear [target TARGET | stonith DEVICE...]}, and {@code clear TARGET|DEVICES}. */
-    private static PcsAnswer clear(Call call) {
+    private static PcsResult clear(Invocation call) {
         call.options().only("-f");
-        if (call.words().isEmpty()) {
+        if (call.args().isEmpty()) {
             remove(call.cib().section(SECTION).children(LEVEL), call.cib());
             return call.done();
         }
-        if (call.words().size() > 1 || KEYWORDS.contains(call.word(0))) {
-            Selection selection = Selection.parse(call.words());
+        if (call.args().size() > 1 || KEYWORDS.contains(call.arg(0))) {
+            Selection selection = Selection.parse(call.args());
             if (!selection.devices().isEmpty() && selection.target() != null) {
                 throw InvalidCommand.because("Only one of 'target' and 'stonith' can be used");
             }
@@ -194,10 +194,10 @@ final class FencingLevels {
                         "Syntax 'pcs stonith level clear [<target> | <stonith id(s)>] is deprecated"
                                 + " and will be removed. Please use 'pcs stonith level clear"
                                 + " [target <target>] | [stonith <stonith id>...]'.");
-        FencingTarget target = FencingTarget.parse(call.word(0));
+        FencingTarget target = FencingTarget.parse(call.arg(0));
         remove(find("", target, List.of(), call.cib()), call.cib());
         if (target.type().equals(FencingTarget.NODE)) {
-            remove(find("", null, List.of(call.word(0).split(",", -1)), call.cib()), call.cib());
+            remove(find("", null, List.of(call.arg(0).split(",", -1)), call.cib()), call.cib());
         }
         return call.done();
     }
@@ -206,23 +206,23 @@ final class FencingLevels {
         levels.forEach(level -> cib.remove(level.id()));
     }
 
-    private static void removeFound(String index, Selection selection, Call call) {
+    private static void removeFound(String index, Selection selection, Invocation call) {
         for (String device : selection.devices()) {
             Ids.check(device, "stonith id", call.reports());
         }
         List<Element> found = find(index, selection.target(), selection.devices(), call.cib());
         if (found.isEmpty()) {
-            call.reports().error(absence(index, selection));
+            call.reports().error(notFoundMessage(index, selection));
         }
         call.reports().stopOnErrors();
         remove(found, call.cib());
     }
 
-    private static String absence(String index, Selection selection) {
+    private static String notFoundMessage(String index, Selection selection) {
         StringBuilder text = new StringBuilder("Fencing level ");
         FencingTarget target = selection.target();
         if (target != null && !target.value().isEmpty()) {
-            text.append("for '").append(target.told()).append("' ");
+            text.append("for '").append(target.displayName()).append("' ");
         }
         if (!index.isEmpty()) {
             text.append("at level '").append(index).append("' ");
@@ -234,11 +234,11 @@ final class FencingLevels {
     }
 
     /** {@code delete LEVEL [target TARGET] [stonith DEVICE...]}, or the old syntax without keywords. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
-        String index = call.word(0);
-        List<String> rest = call.from(1).words();
+        call.expectArgs(1, Integer.MAX_VALUE);
+        String index = call.arg(0);
+        List<String> rest = call.from(1).args();
         if (rest.isEmpty() || KEYWORDS.contains(rest.getFirst())) {
             removeFound(index, Selection.parse(rest), call);
             return call.done();
@@ -269,23 +269,23 @@ final class FencingLevels {
 
     /** Retries with the target as a device, because the old syntax does not distinguish the two. */
     private static void removeAsDevices(
-            String index, FencingTarget target, Selection asTarget, Call call) {
+            String index, FencingTarget target, Selection asTarget, Invocation call) {
         List<String> devices = new ArrayList<>(List.of(target.value()));
         devices.addAll(asTarget.devices());
         List<Element> found = find(index, null, devices, call.cib());
         if (found.isEmpty()) {
-            call.reports().error(absence(index, asTarget));
-            call.reports().error(absence(index, new Selection(null, devices)));
+            call.reports().error(notFoundMessage(index, asTarget));
+            call.reports().error(notFoundMessage(index, new Selection(null, devices)));
             call.reports().stopOnErrors();
         }
         remove(found, call.cib());
     }
 
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         call.options().only("-f", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         if (call.options().outputFormat("text", "json").equals("json")) {
-            return call.printed(Json.text(json(call.cib())) + "\n");
+            return call.printed(PcsJson.text(json(call.cib())) + "\n");
         }
         List<String> lines = lines(call.cib());
         return call.printed(lines.isEmpty() ? "" : String.join("\n", lines) + "\n");
@@ -298,7 +298,7 @@ final class FencingLevels {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("id", level.id());
             json.put("target_type", target.type());
-            json.put("target", target.told());
+            json.put("target", target.displayName());
             json.put("level", level.attribute(INDEX, ""));
             json.put(DEVICES, List.of(level.attribute(DEVICES, "").split(",", -1)));
             levels.add(json);
@@ -315,13 +315,13 @@ final class FencingLevels {
             for (Element level : cib.section(SECTION).children(LEVEL)) {
                 FencingTarget target = FencingTarget.of(level);
                 if (target.type().equals(type) && !target.value().isEmpty()) {
-                    byTarget.computeIfAbsent(target.told(), any -> new ArrayList<>()).add(level);
+                    byTarget.computeIfAbsent(target.displayName(), any -> new ArrayList<>()).add(level);
                 }
             }
             byTarget.forEach(
-                    (told, levels) -> {
+                    (targetName, levels) -> {
                         String pattern = type.equals(FencingTarget.PATTERN) ? " (regexp)" : "";
-                        lines.add("Target" + pattern + ": " + told);
+                        lines.add("Target" + pattern + ": " + targetName);
                         levels.stream()
                                 .sorted(
                                         Comparator.comparing(
@@ -336,9 +336,9 @@ final class FencingLevels {
         return "  Level " + level.attribute(INDEX, "") + " - " + level.attribute(DEVICES, "");
     }
 
-    private static PcsAnswer verify(Call call) {
+    private static PcsResult verify(Invocation call) {
         call.options().only("-f");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         Set<String> devices = new TreeSet<>();
         Set<String> nodes = new TreeSet<>();
         for (Element level : call.cib().section(SECTION).children(LEVEL)) {

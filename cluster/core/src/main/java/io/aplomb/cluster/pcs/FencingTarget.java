@@ -11,8 +11,8 @@ record FencingTarget(String type, String value, String attribute) {
     static final String ATTRIBUTE = "attrib";
 
     /** Parses {@code n1}, {@code node%n1}, {@code regexp%n[12]} or {@code attrib%rack=1}. */
-    static FencingTarget parse(String word) {
-        TypedWord typed = TypedWord.parse(word, Set.of(NODE, PATTERN, ATTRIBUTE), NODE);
+    static FencingTarget parse(String arg) {
+        TypedArgument typed = TypedArgument.parse(arg, Set.of(NODE, PATTERN, ATTRIBUTE), NODE);
         if (!typed.type().equals(ATTRIBUTE)) {
             return new FencingTarget(typed.type(), typed.value(), "");
         }
@@ -56,7 +56,7 @@ record FencingTarget(String type, String value, String attribute) {
     }
 
     /** Returns the form used in messages. */
-    String told() {
+    String displayName() {
         return type.equals(ATTRIBUTE) ? attribute + "=" + value : value;
     }
 }

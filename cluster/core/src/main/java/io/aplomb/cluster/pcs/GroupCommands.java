@@ -24,9 +24,9 @@ final class GroupCommands {
     private GroupCommands() {}
 
     /** {@code group list}. */
-    static PcsAnswer list(Call call) {
+    static PcsResult list(Invocation call) {
         call.options().only("-f", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         if (call.options().outputFormat("text", "json").equals("json")) {
             Map<String, List<String>> groups = new LinkedHashMap<>();
             for (Element group : call.cib().all(element -> element.is("group"))) {
@@ -34,7 +34,7 @@ final class GroupCommands {
                         group.children("primitive").stream().map(Element::id).toList();
                 groups.put(group.id(), members);
             }
-            return call.printed(Json.text(groups) + "\n");
+            return call.printed(PcsJson.text(groups) + "\n");
         }
         StringBuilder text = new StringBuilder();
         for (Element group : call.cib().all(element -> element.is("group"))) {
@@ -45,24 +45,24 @@ final class GroupCommands {
         return call.printed(text.toString());
     }
 
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("--wait", "-f", "--after", "--before");
-        call.expectWords(2, Integer.MAX_VALUE);
+        call.expectArgs(2, Integer.MAX_VALUE);
         if (call.options().has("--after") && call.options().has("--before")) {
             throw InvalidCommand.because("you cannot specify both --before and --after");
         }
         Optional<Wait> wait = Wait.of(call);
-        String group = call.word(0);
+        String group = call.arg(0);
         CibEdit cib = call.cib();
-        GroupPlace place = GroupPlace.of(group, call);
-        List<Element> resources = resources(call.from(1).words(), call);
+        GroupPosition position = GroupPosition.of(group, call);
+        List<Element> resources = resources(call.from(1).args(), call);
         checkTypes(resources, call);
-        place.check(resources, call);
+        position.check(resources, call);
         call.reports().stopOnErrors();
         List<String> emptied = emptied(resources, group, call);
-        move(resources, place, cib);
+        move(resources, position, cib);
         for (String empty : emptied) {
-            if (new References(cib, call.reports()).exist(empty)) {
+            if (new ResourceReferences(cib, call.reports()).exist(empty)) {
                 call.reports()
                         .error(
                                 "Unable to move %s %s as it would leave group '%s' empty. Please, use the 'pcs resource ungroup %s' command first."
@@ -77,10 +77,10 @@ final class GroupCommands {
         return Wait.finish(wait, List.of(group), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    private static List<Element> resources(List<String> ids, Call call) {
+    private static List<Element> resources(List<String> ids, Invocation call) {
         List<Element> resources = new ArrayList<>();
-        List<String> meant =
-                new ArrayList<>(List.of("pcs", "resource", "group", "add", call.word(0)));
+        List<String> suggested =
+                new ArrayList<>(List.of("pcs", "resource", "group", "add", call.arg(0)));
         boolean complete = true;
         for (String id : ids) {
             Optional<Element> found = call.cib().find(id);
@@ -89,13 +89,13 @@ final class GroupCommands {
                 resources.add(found.get());
             } else {
                 call.reports().error("'" + id + "' does not exist");
-                name = GroupPlace.meant(id, call.cib());
+                name = GroupPosition.suggest(id, call.cib());
             }
-            complete &= name.isPresent() && !meant.contains(name.get());
-            name.ifPresent(meant::add);
+            complete &= name.isPresent() && !suggested.contains(name.get());
+            name.ifPresent(suggested::add);
         }
         if (complete && resources.size() < ids.size()) {
-            call.reports().note("Hint: did you mean '" + String.join(" ", meant) + "'?");
+            call.reports().note("Hint: did you mean '" + String.join(" ", suggested) + "'?");
         }
         if (resources.stream().anyMatch(ResourceTree::isStonith)) {
             call.reports().deprecation(StonithMismatch.of("stonith resource"));
@@ -103,7 +103,7 @@ final class GroupCommands {
         return resources;
     }
 
-    private static void checkTypes(List<Element> resources, Call call) {
+    private static void checkTypes(List<Element> resources, Invocation call) {
         ResourceTree tree = new ResourceTree(call.cib());
         for (Element resource : resources) {
             String id = resource.id();
@@ -131,7 +131,7 @@ final class GroupCommands {
     }
 
     /** Returns the other groups that the move leaves empty. */
-    private static List<String> emptied(List<Element> resources, String group, Call call) {
+    private static List<String> emptied(List<Element> resources, String group, Invocation call) {
         Set<String> moved = new LinkedHashSet<>();
         Map<String, Element> groups = new LinkedHashMap<>();
         ResourceTree tree = new ResourceTree(call.cib());
@@ -150,23 +150,23 @@ final class GroupCommands {
                 .toList();
     }
 
-    private static List<String> members(Call call, String group) {
+    private static List<String> members(Invocation call, String group) {
         Element before = new CibEdit(call.request().cib()).find(group).orElseThrow();
         return before.children("primitive").stream().map(Element::id).toList();
     }
 
-    private static void move(List<Element> resources, GroupPlace place, CibEdit cib) {
+    private static void move(List<Element> resources, GroupPosition position, CibEdit cib) {
         for (Element resource : resources) {
             Optional<Element> old =
                     cib.parentOf(resource.id()).filter(parent -> parent.is("group"));
             cib.remove(resource.id());
             if (old.isPresent()
                     && old.get().children("primitive").size() == 1
-                    && !old.get().id().equals(place.group())) {
+                    && !old.get().id().equals(position.group())) {
                 removeEmpty(old.get(), cib);
             }
         }
-        place.insert(resources, cib);
+        position.insert(resources, cib);
     }
 
     private static void removeEmpty(Element group, CibEdit cib) {
@@ -175,15 +175,15 @@ final class GroupCommands {
     }
 
     /** {@code group remove}, {@code ungroup}. */
-    static PcsAnswer remove(Call call) {
+    static PcsResult remove(Invocation call) {
         call.options().only("--wait", "-f");
-        String group = call.word(0);
-        remove(group, call.from(1).words(), call);
+        String group = call.arg(0);
+        remove(group, call.from(1).args(), call);
         return Wait.finish(Wait.of(call), List.of(), RuntimeRequest.Expectation.SETTLED, call);
     }
 
     /** Removes resources from a group. @param ids the resources; empty for all */
-    static void remove(String group, List<String> ids, Call call) {
+    static void remove(String group, List<String> ids, Invocation call) {
         CibEdit cib = call.cib();
         Element element =
                 cib.find(group, Set.of("group"))
@@ -218,7 +218,7 @@ final class GroupCommands {
         }
         if (moved.size() == members.size()) {
             cib.remove(group);
-            new References(cib, call.reports()).remove(group, true);
+            new ResourceReferences(cib, call.reports()).remove(group, true);
         }
     }
 }

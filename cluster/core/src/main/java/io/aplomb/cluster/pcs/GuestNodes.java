@@ -20,7 +20,7 @@ final class GuestNodes {
             String resource,
             Map<String, String> meta,
             Map<String, String> parameters,
-            Call call) {
+            Invocation call) {
         Reports reports = call.reports();
         if (agent.equals(REMOTE_AGENT)) {
             reports.forceable(
@@ -36,7 +36,7 @@ final class GuestNodes {
     }
 
     /** Reports the errors of meta attributes that make a resource a guest node. @param canRemove whether an empty name removes the guest node */
-    static void checkMeta(Map<String, String> meta, boolean canRemove, Call call) {
+    static void checkMeta(Map<String, String> meta, boolean canRemove, Invocation call) {
         String node = meta.get(NAME);
         if (node == null) {
             return;

@@ -14,24 +14,24 @@ final class HostCommands implements CommandSet {
                             "deauth", HostCommands::deauth));
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
     /** {@code auth (HOST [addr=ADDRESS])... [-u USER] [-p PASSWORD] [--token FILE]}. */
-    private static PcsAnswer auth(Call call) {
+    private static PcsResult auth(Invocation call) {
         call.options().only("-u", "-p", "--request-timeout", "--token");
-        if (call.words().isEmpty()) {
+        if (call.args().isEmpty()) {
             throw InvalidCommand.because("No host specified");
         }
         return authenticate(call);
     }
 
     /** Builds the authentication request from the hosts and options. */
-    static PcsAnswer authenticate(Call call) {
-        List<ClusterOrder.Host> hosts = HostWords.parse(call.words(), "host name");
-        return ClusterCommands.order(
-                new ClusterOrder.Authenticate(
+    static PcsResult authenticate(Invocation call) {
+        List<ClusterRequest.Host> hosts = HostArguments.parse(call.args(), "host name");
+        return ClusterCommands.delegate(
+                new ClusterRequest.Authenticate(
                         hosts,
                         call.options().value("-u").orElse(""),
                         call.options().value("-p").orElse(""),
@@ -39,8 +39,8 @@ final class HostCommands implements CommandSet {
                 call);
     }
 
-    private static PcsAnswer deauth(Call call) {
+    private static PcsResult deauth(Invocation call) {
         call.options().only("--request-timeout");
-        return ClusterCommands.order(new ClusterOrder.Deauthenticate(call.words()), call);
+        return ClusterCommands.delegate(new ClusterRequest.Deauthenticate(call.args()), call);
     }
 }

@@ -41,10 +41,10 @@ final class Ids {
         if (reports.lines().size() > before) {
             return;
         }
-        if (cib.exists(id) || cib.isBooked(id)) {
+        if (cib.exists(id) || cib.isReserved(id)) {
             reports.error("'" + id + "' already exists");
         } else {
-            cib.book(id);
+            cib.reserve(id);
         }
     }
 

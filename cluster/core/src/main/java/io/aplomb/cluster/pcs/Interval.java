@@ -32,7 +32,7 @@ final class Interval {
     }
 
     /** Returns the default interval of an operation. */
-    static String standard(String operation) {
+    static String defaultFor(String operation) {
         return operation.equals("monitor") ? "60s" : "0s";
     }
 }

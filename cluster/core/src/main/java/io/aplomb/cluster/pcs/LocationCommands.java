@@ -16,38 +16,38 @@ final class LocationCommands implements CommandSet {
     private static final Set<String> DISCOVERIES = Set.of("always", "never", "exclusive");
 
     @Override
-    public PcsAnswer run(Call call) {
-        if (call.words().isEmpty()) {
+    public PcsResult run(Invocation call) {
+        if (call.args().isEmpty()) {
             return LocationText.config(call);
         }
-        String word = call.word(0);
-        return switch (word) {
+        String arg = call.arg(0);
+        return switch (arg) {
             case "add" -> add(call.from(1));
             case "delete", "remove" -> delete(call.from(1));
             case "config" -> LocationText.config(call.from(1));
             case "show" -> {
-                OldForms.command("constraint location config", call);
+                Deprecations.command("constraint location config", call);
                 yield LocationText.config(call.from(1));
             }
             default -> ofResource(call);
         };
     }
 
-    private static PcsAnswer ofResource(Call call) {
-        call.expectWords(3, Integer.MAX_VALUE);
-        return call.word(1).equals("rule") ? rule(call) : preferences(call);
+    private static PcsResult ofResource(Invocation call) {
+        call.expectArgs(3, Integer.MAX_VALUE);
+        return call.arg(1).equals("rule") ? rule(call) : preferences(call);
     }
 
     /** The resource or resource pattern that a constraint applies to. */
     private record Subject(String attribute, String value) {
 
-        static Subject of(String word) {
-            TypedWord typed = TypedWord.parse(word, Set.of("resource", "regexp"), "resource");
+        static Subject of(String arg) {
+            TypedArgument typed = TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
             return new Subject(
                     typed.type().equals("regexp") ? "rsc-pattern" : "rsc", typed.value());
         }
 
-        void requireKnown(Call call) {
+        void requireKnown(Invocation call) {
             if (attribute.equals("rsc")) {
                 ConstraintTargets.require(value, call);
             }
@@ -55,21 +55,21 @@ final class LocationCommands implements CommandSet {
     }
 
     /** {@code RESOURCE prefers|avoids NODE[=SCORE]...}. */
-    private static PcsAnswer preferences(Call call) {
+    private static PcsResult preferences(Invocation call) {
         call.options().only("--force", "-f");
-        Subject subject = Subject.of(call.word(0));
+        Subject subject = Subject.of(call.arg(0));
         boolean prefers =
-                switch (call.word(1)) {
+                switch (call.arg(1)) {
                     case "prefers" -> true;
                     case "avoids" -> false;
                     default -> throw InvalidCommand.usage();
                 };
         Map<String, String> scores = new LinkedHashMap<>();
         boolean checked = isNodeChecked(call);
-        for (String word : call.from(2).words()) {
-            int equals = word.indexOf('=');
-            String node = equals < 0 ? word : word.substring(0, equals);
-            String score = equals < 0 ? Scores.INFINITY : word.substring(equals + 1);
+        for (String arg : call.from(2).args()) {
+            int equals = arg.indexOf('=');
+            String node = equals < 0 ? arg : arg.substring(0, equals);
+            String score = equals < 0 ? Scores.INFINITY : arg.substring(equals + 1);
             Scores.require(score);
             scores.put(node, prefers ? score : negated(score));
         }
@@ -92,35 +92,35 @@ final class LocationCommands implements CommandSet {
     }
 
     /** {@code add ID RESOURCE NODE SCORE [resource-discovery=VALUE]}. */
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("--force", "-f");
-        call.expectWords(4, Integer.MAX_VALUE);
-        Map<String, String> attributes = extraAttributes(call.from(4).words(), call);
-        Subject subject = Subject.of(call.word(1));
-        String node = call.word(2);
-        String score = call.word(3);
+        call.expectArgs(4, Integer.MAX_VALUE);
+        Map<String, String> attributes = extraAttributes(call.from(4).args(), call);
+        Subject subject = Subject.of(call.arg(1));
+        String node = call.arg(2);
+        String score = call.arg(3);
         if (isNodeChecked(call)) {
             requireNodes(Set.of(node), call);
         }
         Scores.require(score);
-        ConstraintIds.requireForm(call.word(0), "constraint id");
+        ConstraintIds.requireForm(call.arg(0), "constraint id");
         subject.requireKnown(call);
-        put(call.word(0), subject, node, score, attributes, call);
+        put(call.arg(0), subject, node, score, attributes, call);
         return call.done();
     }
 
-    private static Map<String, String> extraAttributes(List<String> words, Call call) {
+    private static Map<String, String> extraAttributes(List<String> args, Invocation call) {
         Map<String, String> attributes = new LinkedHashMap<>();
-        for (String word : words) {
-            int equals = word.indexOf('=');
+        for (String arg : args) {
+            int equals = arg.indexOf('=');
             if (equals < 0) {
-                throw InvalidCommand.because("bad option '" + word + "'");
+                throw InvalidCommand.because("bad option '" + arg + "'");
             }
-            String name = word.substring(0, equals);
+            String name = arg.substring(0, equals);
             if (!name.equals(DISCOVERY) && !call.options().force()) {
                 throw InvalidCommand.because("bad option '" + name + "', use --force to override");
             }
-            attributes.put(name, word.substring(equals + 1));
+            attributes.put(name, arg.substring(equals + 1));
         }
         requireDiscovery(attributes.get(DISCOVERY));
         return attributes;
@@ -135,7 +135,7 @@ final class LocationCommands implements CommandSet {
     }
 
     /** Returns whether to validate node names. A CIB file may name nodes that do not exist yet. */
-    private static boolean isNodeChecked(Call call) {
+    private static boolean isNodeChecked(Invocation call) {
         if (call.request().live() && !call.options().force()) {
             return true;
         }
@@ -143,7 +143,7 @@ final class LocationCommands implements CommandSet {
         return false;
     }
 
-    private static void requireNodes(Set<String> nodes, Call call) {
+    private static void requireNodes(Set<String> nodes, Invocation call) {
         Set<String> known = NodeNames.all(call.cib());
         boolean missing = false;
         for (String node : nodes) {
@@ -165,7 +165,7 @@ final class LocationCommands implements CommandSet {
             String node,
             String score,
             Map<String, String> more,
-            Call call) {
+            Invocation call) {
         Element added =
                 Element.of("rsc_location", Map.of("id", id))
                         .with(subject.attribute, subject.value)
@@ -191,14 +191,14 @@ final class LocationCommands implements CommandSet {
                 && location.attribute(subject.attribute, "").equals(subject.value);
     }
 
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, 1);
-        String id = call.word(0);
-        boolean there =
+        call.expectArgs(1, 1);
+        String id = call.arg(0);
+        boolean exists =
                 call.cib().section("constraints").children("rsc_location").stream()
                         .anyMatch(location -> location.id().equals(id));
-        if (!there) {
+        if (!exists) {
             throw InvalidCommand.because("resource location id: " + id + " not found.");
         }
         call.cib().remove(id);
@@ -206,11 +206,11 @@ final class LocationCommands implements CommandSet {
     }
 
     /** {@code RESOURCE rule [OPTIONS] EXPRESSION}. */
-    private static PcsAnswer rule(Call call) {
+    private static PcsResult rule(Invocation call) {
         call.options().only("--force", "-f");
-        Subject subject = Subject.of(call.word(0));
+        Subject subject = Subject.of(call.arg(0));
         RuleOptions options =
-                RuleOptions.parse(call.from(2).words(), List.of("constraint-id", DISCOVERY));
+                RuleOptions.parse(call.from(2).args(), List.of("constraint-id", DISCOVERY));
         subject.requireKnown(call);
         Element location = Element.of("rsc_location", Map.of());
         String discovery = options.value(DISCOVERY);
@@ -223,7 +223,7 @@ final class LocationCommands implements CommandSet {
             id = call.cib().newId(Ids.sanitized("location-" + subject.value));
         } else {
             ConstraintIds.requireNew(id, "constraint id", call);
-            call.cib().book(id);
+            call.cib().reserve(id);
         }
         location = location.with("id", id).with(subject.attribute, subject.value);
         Element complete = LocationRules.withRule(location, options, call);

@@ -17,33 +17,33 @@ final class LocationRules {
     private LocationRules() {}
 
     /** {@code rule add|delete|remove}. */
-    static PcsAnswer run(Call call) {
-        call.expectWords(2, Integer.MAX_VALUE);
-        return switch (call.word(0)) {
+    static PcsResult run(Invocation call) {
+        call.expectArgs(2, Integer.MAX_VALUE);
+        return switch (call.arg(0)) {
             case "add" -> add(call.from(1));
             case "delete", "remove" -> delete(call.from(1));
             default -> throw InvalidCommand.usage();
         };
     }
 
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("--force", "-f");
-        String id = call.word(0);
+        String id = call.arg(0);
         Element location =
                 call.cib()
                         .find(id, Set.of("rsc_location"))
                         .orElseThrow(
                                 () -> InvalidCommand.because("Unable to find constraint: " + id));
-        RuleOptions options = RuleOptions.parse(call.from(1).words(), List.of());
+        RuleOptions options = RuleOptions.parse(call.from(1).args(), List.of());
         Element complete = withRule(location, options, call);
         refuseDuplicate(complete, call);
         call.cib().change(id, old -> complete);
         return call.done();
     }
 
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        String id = call.word(0);
+        String id = call.arg(0);
         for (Element location : call.cib().section("constraints").children("rsc_location")) {
             boolean here = location.children().stream().anyMatch(rule -> rule.id().equals(id));
             if (here && location.children().size() > 1) {
@@ -61,34 +61,34 @@ final class LocationRules {
     }
 
     /** Returns the constraint with a rule added and its node and score removed. */
-    static Element withRule(Element location, RuleOptions options, Call call) {
-        Map<String, String> given = checked(options, call);
+    static Element withRule(Element location, RuleOptions options, Invocation call) {
+        Map<String, String> ruleAttributes = checked(options, call);
         if (options.expression().isEmpty()) {
             throw InvalidCommand.because("no rule expression was specified");
         }
         Element rule = element(location, options, call);
-        for (Map.Entry<String, String> option : given.entrySet()) {
+        for (Map.Entry<String, String> option : ruleAttributes.entrySet()) {
             rule = rule.with(option.getKey(), option.getValue());
         }
         return location.withChild(rule).without(SCORE).without("node");
     }
 
-    private static Element element(Element location, RuleOptions options, Call call) {
+    private static Element element(Element location, RuleOptions options, Invocation call) {
         String id = options.value("id").isEmpty() ? location.id() + "-rule" : options.value("id");
         try {
             return new RuleElements(call.cib()::newId, Schema.isAtLeast(call.cib(), 3, 5))
                     .rule(RuleParser.parse(options.expression()), id);
-        } catch (RuleSyntaxException wrong) {
+        } catch (RuleSyntaxException invalid) {
             throw InvalidCommand.because(
                     "'"
                             + String.join(" ", options.expression())
                             + "' is not a valid rule expression: "
-                            + wrong.reason());
+                            + invalid.reason());
         }
     }
 
     /** Validates the options and returns the attributes of the rule element. */
-    private static Map<String, String> checked(RuleOptions options, Call call) {
+    private static Map<String, String> checked(RuleOptions options, Invocation call) {
         String score = options.value(SCORE);
         String attribute = options.value(SCORE_ATTRIBUTE);
         if (!score.isEmpty() && !attribute.isEmpty()) {
@@ -114,18 +114,18 @@ final class LocationRules {
         return checked;
     }
 
-    private static String role(String role, Call call) {
-        OldForms.role(role, call);
+    private static String role(String role, Invocation call) {
+        Deprecations.role(role, call);
         String capitalized = Roles.capitalized(role);
         if (!ROLES.contains(capitalized)) {
             throw InvalidCommand.because(
                     "invalid role '" + role + "', use " + Phrase.listOr(ROLES));
         }
-        return Roles.forCib(capitalized, Schema.hasRolesOfToday(call.cib()));
+        return Roles.forCib(capitalized, Schema.hasCurrentRoleNames(call.cib()));
     }
 
     /** Rejects a constraint that duplicates an existing one, unless forced. */
-    static void refuseDuplicate(Element added, Call call) {
+    static void refuseDuplicate(Element added, Invocation call) {
         if (call.options().force()) {
             return;
         }

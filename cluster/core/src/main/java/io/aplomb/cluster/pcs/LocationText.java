@@ -53,7 +53,7 @@ final class LocationText {
     }
 
     /** {@code constraint location config [resources|nodes [NAME...]]}. */
-    static PcsAnswer config(Call call) {
+    static PcsResult config(Invocation call) {
         call.options().only("-f", "--full", "--all", "--output-format");
         if (call.options().outputFormat("text", "json").equals("json")) {
             return call.printed(ConstraintJson.of(call.cib(), List.of("rsc_location")));
@@ -62,7 +62,7 @@ final class LocationText {
     }
 
     /** Returns the output lines of {@code constraint location config}. */
-    static List<String> lines(Call call) {
+    static List<String> lines(Invocation call) {
         LocationText text =
                 new LocationText(
                         call.cib(),
@@ -70,8 +70,8 @@ final class LocationText {
                         call.options().has("--full"),
                         call.options().has("--all"),
                         true);
-        boolean byNode = !call.words().isEmpty() && call.word(0).equals("nodes");
-        List<String> names = call.words().isEmpty() ? List.of() : call.from(1).words();
+        boolean byNode = !call.args().isEmpty() && call.arg(0).equals("nodes");
+        List<String> names = call.args().isEmpty() ? List.of() : call.from(1).args();
         List<String> lines = new ArrayList<>();
         lines.add("Location Constraints:");
         lines.addAll(byNode ? text.byNode(names) : text.byResource(names));
@@ -86,18 +86,18 @@ final class LocationText {
         return lines;
     }
 
-    private List<String> byResource(List<String> words) {
+    private List<String> byResource(List<String> args) {
         Set<Subject> wanted = new TreeSet<>(Subject.ORDER);
-        for (String word : words) {
-            TypedWord typed = TypedWord.parse(word, Set.of("resource", "regexp"), "resource");
+        for (String arg : args) {
+            TypedArgument typed = TypedArgument.parse(arg, Set.of("resource", "regexp"), "resource");
             wanted.add(new Subject(typed.type().equals("regexp"), typed.value()));
         }
         List<String> lines = new ArrayList<>();
         grouped()
                 .forEach(
-                        (subject, about) -> {
+                        (subject, constraints) -> {
                             if (wanted.isEmpty() || wanted.contains(subject)) {
-                                lines.addAll(resource(subject, about));
+                                lines.addAll(resource(subject, constraints));
                             }
                         });
         return lines;
@@ -111,11 +111,11 @@ final class LocationText {
         return grouped;
     }
 
-    private List<String> resource(Subject subject, List<Element> about) {
+    private List<String> resource(Subject subject, List<Element> constraints) {
         List<String> lines = new ArrayList<>();
         for (boolean allowed : new boolean[] {true, false}) {
             List<String> nodes = new ArrayList<>();
-            for (Element location : about) {
+            for (Element location : constraints) {
                 if (isAllowed(location) == allowed && !node(location).isEmpty()) {
                     nodes.add(entry("Node: " + node(location), location));
                 }
@@ -125,7 +125,7 @@ final class LocationText {
                 lines.addAll(nodes);
             }
         }
-        lines.addAll(rules(about));
+        lines.addAll(rules(constraints));
         if (lines.size() < 2) {
             return List.of();
         }
@@ -157,10 +157,10 @@ final class LocationText {
         }
         grouped()
                 .forEach(
-                        (subject, about) -> {
-                            if (about.stream().anyMatch(one -> one.child("rule").isPresent())) {
+                        (subject, constraints) -> {
+                            if (constraints.stream().anyMatch(one -> one.child("rule").isPresent())) {
                                 lines.add("  " + subject.label());
-                                lines.addAll(rules(about));
+                                lines.addAll(rules(constraints));
                             }
                         });
         return lines;
@@ -184,9 +184,9 @@ final class LocationText {
     }
 
     /** Returns the lines of the constraints that have rules, sorted by id. */
-    private List<String> rules(List<Element> about) {
+    private List<String> rules(List<Element> constraints) {
         Map<String, Element> byId = new TreeMap<>();
-        for (Element location : about) {
+        for (Element location : constraints) {
             if (location.child("rule").isPresent()) {
                 byId.put(location.id(), location);
             }
@@ -199,7 +199,7 @@ final class LocationText {
     private List<String> rulesOf(Element location) {
         Map<Element, Boolean> expired = new LinkedHashMap<>();
         for (Element rule : location.children("rule")) {
-            expired.put(rule, checkExpired && RuleTime.isOver(rule, now));
+            expired.put(rule, checkExpired && RuleExpiry.isExpired(rule, now));
         }
         boolean allExpired = checkExpired && !expired.containsValue(false);
         if (allExpired && !showExpired) {
@@ -214,7 +214,7 @@ final class LocationText {
                         + location.id()
                         + (discovery.isEmpty() ? "" : " (resource-discovery=" + discovery + ")"));
         expired.forEach(
-                (rule, over) -> lines.addAll(RuleText.lines(rule, ids, over && showExpired, 6)));
+                (rule, isExpired) -> lines.addAll(RuleText.lines(rule, ids, isExpired && showExpired, 6)));
         return lines;
     }
 

@@ -27,19 +27,19 @@ final class NodeCommands implements CommandSet {
                             "unstandby", call -> state(call, "standby", false)));
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
     /** {@code standby|unstandby|... [--all | NODE...] [--wait[=n]]}. */
-    static PcsAnswer state(Call call, String attribute, boolean on) {
+    static PcsResult state(Invocation call, String attribute, boolean on) {
         call.options().only("-f", "--wait", "--all");
         boolean all = call.options().has("--all");
-        if (all && !call.words().isEmpty()) {
+        if (all && !call.args().isEmpty()) {
             throw InvalidCommand.because("Cannot specify both --all and a list of nodes.");
         }
         Optional<Wait> wait = Wait.of(call);
-        List<String> nodes = all ? NodeNames.inOrder(call.cib()) : call.words();
+        List<String> nodes = all ? NodeNames.inOrder(call.cib()) : call.args();
         if (!all && nodes.isEmpty()) {
             return onLocalNode(call);
         }
@@ -50,14 +50,14 @@ final class NodeCommands implements CommandSet {
         return Wait.finish(wait, List.of(), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    private static PcsAnswer onLocalNode(Call call) {
+    private static PcsResult onLocalNode(Invocation call) {
         if (!call.request().live()) {
             throw InvalidCommand.because("Node(s) must be specified if -f is used");
         }
-        return call.delegated(new RuntimeRequest.WithLocalNode(call.request().words()));
+        return call.delegated(new RuntimeRequest.WithLocalNode(call.request().args()));
     }
 
-    private static void requireKnown(List<String> nodes, Call call) {
+    private static void requireKnown(List<String> nodes, Invocation call) {
         Set<String> known = NodeNames.all(call.cib());
         boolean missing = false;
         for (String node : nodes) {
@@ -115,37 +115,37 @@ final class NodeCommands implements CommandSet {
     }
 
     /** {@code attribute|utilization [NODE [NAME=VALUE...]] [--name NAME]}. */
-    private static PcsAnswer pairs(Call call, String kind) {
+    private static PcsResult pairs(Invocation call, String kind) {
         boolean attributes = kind.equals(Pairs.INSTANCE);
         if (attributes) {
             call.options().only("-f", "--force", "--name", "--output-format");
         } else {
             call.options().only("-f", "--name", "--output-format");
         }
-        if (call.options().has("--name") && call.words().size() > 1) {
+        if (call.options().has("--name") && call.args().size() > 1) {
             throw InvalidCommand.usage();
         }
-        if (call.words().size() < 2) {
+        if (call.args().size() < 2) {
             return show(call, kind);
         }
-        String node = call.word(0);
-        Map<String, String> given = Words.pairs(call.from(1).words());
+        String node = call.arg(0);
+        Map<String, String> requested = PcsArguments.pairs(call.from(1).args());
         if (attributes) {
-            setAttributes(node, given, call);
+            setAttributes(node, requested, call);
         } else {
-            setUtilization(node, given, call);
+            setUtilization(node, requested, call);
         }
         return call.done();
     }
 
-    private static void setAttributes(String node, Map<String, String> given, Call call) {
+    private static void setAttributes(String node, Map<String, String> requested, Invocation call) {
         if (!NodeNames.all(call.cib()).contains(node)) {
             throw InvalidCommand.because(
                     "unable to set attribute %s\nCould not map name=%s to a UUID"
-                            .formatted(given.keySet().iterator().next(), node));
+                            .formatted(requested.keySet().iterator().next(), node));
         }
         Map<String, String> present = attributes(call.cib()).getOrDefault(node, Map.of());
-        for (Map.Entry<String, String> pair : given.entrySet()) {
+        for (Map.Entry<String, String> pair : requested.entrySet()) {
             boolean absent = pair.getValue().isEmpty() && !present.containsKey(pair.getKey());
             if (absent && !call.options().force()) {
                 throw InvalidCommand.because(
@@ -153,14 +153,14 @@ final class NodeCommands implements CommandSet {
                                 .formatted(pair.getKey(), node));
             }
         }
-        set(node, Pairs.INSTANCE, given, call.cib());
+        set(node, Pairs.INSTANCE, requested, call.cib());
     }
 
-    private static void setUtilization(String node, Map<String, String> given, Call call) {
+    private static void setUtilization(String node, Map<String, String> requested, Invocation call) {
         if (!isKnownForUtilization(node, call)) {
             throw InvalidCommand.because("Unable to find a node: " + node);
         }
-        new TreeMap<>(given)
+        new TreeMap<>(requested)
                 .forEach(
                         (name, value) -> {
                             if (!value.isEmpty() && !value.matches("[+-]?\\d+")) {
@@ -169,24 +169,24 @@ final class NodeCommands implements CommandSet {
                                                 .formatted(name, value));
                             }
                         });
-        set(node, Pairs.UTILIZATION, given, call.cib());
+        set(node, Pairs.UTILIZATION, requested, call.cib());
     }
 
-    private static boolean isKnownForUtilization(String node, Call call) {
+    private static boolean isKnownForUtilization(String node, Invocation call) {
         return NodeNames.ofCluster(call.cib()).contains(node)
                 || (call.request().live() && NodeNames.all(call.cib()).contains(node));
     }
 
-    private static PcsAnswer show(Call call, String kind) {
+    private static PcsResult show(Invocation call, String kind) {
         boolean attributes = kind.equals(Pairs.INSTANCE);
-        String node = call.words().isEmpty() ? "" : call.word(0);
+        String node = call.args().isEmpty() ? "" : call.arg(0);
         if (!attributes && !node.isEmpty() && !isKnownForUtilization(node, call)) {
             throw InvalidCommand.because("Unable to find a node: " + node);
         }
         Map<String, Map<String, String>> shown =
                 filtered(values(call.cib(), kind), node, call.options().value("--name").orElse(""));
         if (call.options().outputFormat("text", "json").equals("json")) {
-            return call.printed(Json.text(shown) + "\n");
+            return call.printed(PcsJson.text(shown) + "\n");
         }
         StringBuilder out =
                 new StringBuilder(attributes ? "Node Attributes:\n" : "Node Utilization:\n");

@@ -19,30 +19,30 @@ final class OperationCommands {
 
     private OperationCommands() {}
 
-    static PcsAnswer add(Call call) {
-        String id = call.word(0);
+    static PcsResult add(Invocation call) {
+        String id = call.arg(0);
         StonithMismatch.warn(List.of(id), "op add", call);
         call.options().only("-f", "--force");
-        call.expectWords(2, Integer.MAX_VALUE);
-        add(id, call.from(1).words(), "", true, call);
+        call.expectArgs(2, Integer.MAX_VALUE);
+        add(id, call.from(1).args(), "", true, call);
         return call.done();
     }
 
-    /** Adds an operation. @param words its name and options; other arguments without {@code =} are ignored @param before the id of the operation to insert it before; empty for the end @param strict whether a second operation with the same name requires {@code --force} */
-    static void add(String resource, List<String> words, String before, boolean strict, Call call) {
+    /** Adds an operation. @param args its name and options; other arguments without {@code =} are ignored @param before the id of the operation to insert it before; empty for the end @param strict whether a second operation with the same name requires {@code --force} */
+    static void add(String resource, List<String> args, String before, boolean strict, Invocation call) {
         CibEdit cib = call.cib();
         Element primitive = find(resource, cib);
-        String name = words.getFirst();
+        String name = args.getFirst();
         if (name.contains("=")) {
             throw InvalidCommand.because(name + " does not appear to be a valid operation action");
         }
-        Map<String, String> options = options(words.subList(1, words.size()));
+        Map<String, String> options = options(args.subList(1, args.size()));
         boolean force = call.options().force();
         check(options, force);
         options.merge(
                 "interval",
-                Interval.standard(name),
-                (given, standard) -> given.isEmpty() ? standard : given);
+                Interval.defaultFor(name),
+                (value, defaultValue) -> value.isEmpty() ? defaultValue : value);
         Element operation = element(resource, name, options, call);
         Element operations = primitive.childOrEmpty("operations");
         refuseSame(resource, operation, operations);
@@ -76,12 +76,12 @@ final class OperationCommands {
     }
 
     /** Parses options as pcs's older commands do: the last value of a name wins. */
-    static Map<String, String> options(List<String> words) {
+    static Map<String, String> options(List<String> args) {
         Map<String, String> options = new LinkedHashMap<>();
-        for (String word : words) {
-            int equals = word.indexOf('=');
+        for (String arg : args) {
+            int equals = arg.indexOf('=');
             if (equals >= 0) {
-                options.put(word.substring(0, equals), word.substring(equals + 1));
+                options.put(arg.substring(0, equals), arg.substring(equals + 1));
             }
         }
         return options;
@@ -107,7 +107,7 @@ final class OperationCommands {
     }
 
     private static Element element(
-            String resource, String name, Map<String, String> options, Call call) {
+            String resource, String name, Map<String, String> options, Invocation call) {
         CibEdit cib = call.cib();
         String id = options.getOrDefault("id", "");
         if (options.containsKey("id")) {
@@ -129,7 +129,7 @@ final class OperationCommands {
         attributes.putAll(new TreeMap<>(options));
         if (!call.options().force()) {
             attributes.computeIfPresent(
-                    "role", (key, role) -> Roles.forCib(role, Schema.hasRolesOfToday(cib)));
+                    "role", (key, role) -> Roles.forCib(role, Schema.hasCurrentRoleNames(cib)));
         }
         String level = attributes.remove(Operations.CHECK_LEVEL);
         Element operation = Element.of("op", attributes);
@@ -162,7 +162,7 @@ final class OperationCommands {
     }
 
     private static void refuseSameName(
-            String resource, Element operation, Element operations, Call call) {
+            String resource, Element operation, Element operations, Invocation call) {
         String name = operation.attribute("name", "");
         List<String> same = new ArrayList<>();
         for (Element other : operations.children("op")) {
@@ -181,9 +181,9 @@ final class OperationCommands {
         }
     }
 
-    private static String role(Element operation, Call call) {
+    private static String role(Element operation, Invocation call) {
         String role = operation.attribute("role", "");
-        return Roles.forCib(role.isEmpty() ? "Started" : role, Schema.hasRolesOfToday(call.cib()));
+        return Roles.forCib(role.isEmpty() ? "Started" : role, Schema.hasCurrentRoleNames(call.cib()));
     }
 
     private static Optional<String> level(Element operation) {
@@ -209,12 +209,12 @@ final class OperationCommands {
         return text.append(" (").append(operation.id()).append(')').toString();
     }
 
-    static PcsAnswer delete(Call call) {
+    static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        String id = call.word(0);
+        String id = call.arg(0);
         StonithMismatch.warn(List.of(id), "op delete", call);
         CibEdit cib = call.cib();
-        if (call.words().size() == 1) {
+        if (call.args().size() == 1) {
             if (cib.find(id, Set.of("op")).isEmpty()) {
                 throw InvalidCommand.because("unable to find operation id: " + id);
             }
@@ -222,26 +222,26 @@ final class OperationCommands {
             return call.done();
         }
         Element primitive = find(id, cib);
-        List<String> words = call.from(1).words();
-        List<String> matching = matching(primitive, words);
+        List<String> args = call.from(1).args();
+        List<String> matching = matching(primitive, args);
         if (matching.isEmpty()) {
             throw InvalidCommand.because(
-                    "Unable to find operation matching: " + String.join(" ", words));
+                    "Unable to find operation matching: " + String.join(" ", args));
         }
         matching.forEach(cib::remove);
         return call.done();
     }
 
     /** Returns the ids of all operations with the name or, if attributes are specified, of the first with exactly those. */
-    private static List<String> matching(Element primitive, List<String> words) {
-        Map<String, String> wanted = options(words.subList(1, words.size()));
-        wanted.put("name", words.getFirst());
+    private static List<String> matching(Element primitive, List<String> args) {
+        Map<String, String> wanted = options(args.subList(1, args.size()));
+        wanted.put("name", args.getFirst());
         List<String> ids = new ArrayList<>();
         for (Element operation : primitive.childOrEmpty("operations").children("op")) {
             Map<String, String> attributes = new TreeMap<>(operation.attributes());
             attributes.remove("id");
-            if (words.size() == 1) {
-                if (words.getFirst().equals(operation.attribute("name"))) {
+            if (args.size() == 1) {
+                if (args.getFirst().equals(operation.attribute("name"))) {
                     ids.add(operation.id());
                 }
             } else if (attributes.equals(wanted)) {

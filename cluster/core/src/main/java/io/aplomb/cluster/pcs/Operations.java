@@ -62,11 +62,11 @@ final class Operations {
                 throw InvalidCommand.because(
                         "When using 'op' you must specify an operation name after 'op'");
             }
-            for (String word : group) {
-                if (word.contains("=")) {
-                    operations.getLast().add(word);
+            for (String arg : group) {
+                if (arg.contains("=")) {
+                    operations.getLast().add(arg);
                 } else {
-                    operations.add(new ArrayList<>(List.of("name=" + word)));
+                    operations.add(new ArrayList<>(List.of("name=" + arg)));
                 }
             }
         }
@@ -76,7 +76,7 @@ final class Operations {
                 throw tooShort();
             }
         }
-        operations.forEach(operation -> parsed.add(Words.pairs(operation)));
+        operations.forEach(operation -> parsed.add(PcsArguments.pairs(operation)));
         return parsed;
     }
 
@@ -87,12 +87,12 @@ final class Operations {
 
     /** Validates the specified operations and adds the agent's defaults for the other names. @param agent the metadata; without actions if the agent is unknown @param necessaryOnly whether to add only {@code monitor} */
     static List<Map<String, String>> complete(
-            List<Map<String, String>> given,
+            List<Map<String, String>> specified,
             AgentMetadata agent,
             boolean necessaryOnly,
-            Call call) {
+            Invocation call) {
         List<Map<String, String>> operations = new ArrayList<>();
-        for (Map<String, String> operation : given) {
+        for (Map<String, String> operation : specified) {
             check(operation, agent, call);
             operations.add(normalised(operation, call.cib()));
         }
@@ -103,13 +103,13 @@ final class Operations {
         operations.forEach(
                 operation ->
                         operation.putIfAbsent(
-                                "interval", Interval.standard(operation.getOrDefault("name", ""))));
+                                "interval", Interval.defaultFor(operation.getOrDefault("name", ""))));
         Map<String, Set<Long>> used = new HashMap<>();
-        for (Map<String, String> standard : defaults(agent, necessaryOnly, call.cib())) {
-            String name = standard.getOrDefault("name", "");
+        for (Map<String, String> defaultOperation : defaults(agent, necessaryOnly, call.cib())) {
+            String name = defaultOperation.getOrDefault("name", "");
             if (!named.contains(name)) {
-                makeUnique(standard, used.computeIfAbsent(name, key -> new HashSet<>()), call);
-                operations.add(standard);
+                makeUnique(defaultOperation, used.computeIfAbsent(name, key -> new HashSet<>()), call);
+                operations.add(defaultOperation);
             }
         }
         operations.forEach(operation -> operation.values().removeIf(String::isEmpty));
@@ -136,7 +136,7 @@ final class Operations {
                                     + options.get("name")
                                     + "-interval-"
                                     + options.get("interval"));
-        } else if (cib.exists(id) || cib.isBooked(id)) {
+        } else if (cib.exists(id) || cib.isReserved(id)) {
             throw InvalidCommand.because("'" + id + "' already exists");
         }
         Map<String, String> attributes = new LinkedHashMap<>();
@@ -166,35 +166,35 @@ final class Operations {
             boolean wanted =
                     (necessaryOnly || stonith) ? monitor : !NOT_BY_DEFAULT.contains(action.name());
             if (wanted) {
-                operations.add(standard(action, cib));
+                operations.add(defaultOperation(action, cib));
                 monitored |= monitor;
             }
         }
         if (!monitored) {
-            operations.add(standard(new AgentMetadata.Action("monitor", Map.of()), cib));
+            operations.add(defaultOperation(new AgentMetadata.Action("monitor", Map.of()), cib));
         }
         return operations;
     }
 
-    private static Map<String, String> standard(AgentMetadata.Action action, CibEdit cib) {
+    private static Map<String, String> defaultOperation(AgentMetadata.Action action, CibEdit cib) {
         Map<String, String> attributes = action.attributes();
         Map<String, String> operation = new LinkedHashMap<>();
         operation.put("name", action.name());
         String interval = attributes.getOrDefault("interval", "");
-        operation.put("interval", interval.isEmpty() ? Interval.standard(action.name()) : interval);
+        operation.put("interval", interval.isEmpty() ? Interval.defaultFor(action.name()) : interval);
         for (String copied : List.of("timeout", "start-delay")) {
             operation.put(copied, attributes.getOrDefault(copied, ""));
         }
         operation.put(
                 "role",
-                Roles.forCib(attributes.getOrDefault("role", ""), Schema.hasRolesOfToday(cib)));
+                Roles.forCib(attributes.getOrDefault("role", ""), Schema.hasCurrentRoleNames(cib)));
         String depth = attributes.getOrDefault("depth", "0");
         operation.put(CHECK_LEVEL, depth.equals("0") ? "" : depth);
         return operation;
     }
 
     /** Makes the interval unique, because Pacemaker distinguishes operations of the same name by interval. */
-    private static void makeUnique(Map<String, String> operation, Set<Long> used, Call call) {
+    private static void makeUnique(Map<String, String> operation, Set<Long> used, Invocation call) {
         String interval = operation.getOrDefault("interval", "");
         OptionalLong seconds = Interval.seconds(interval);
         if (seconds.isEmpty()) {
@@ -214,7 +214,7 @@ final class Operations {
         }
     }
 
-    private static void check(Map<String, String> operation, AgentMetadata agent, Call call) {
+    private static void check(Map<String, String> operation, AgentMetadata agent, Invocation call) {
         Reports reports = call.reports();
         String type = "resource operation";
         Validation.unknownNames(operation.keySet(), ATTRIBUTES, type).forEach(reports::error);
@@ -266,7 +266,7 @@ final class Operations {
         Map<String, String> changed = new LinkedHashMap<>(operation);
         changed.computeIfPresent(
                 "role",
-                (name, role) -> Roles.forCib(Roles.capitalized(role), Schema.hasRolesOfToday(cib)));
+                (name, role) -> Roles.forCib(Roles.capitalized(role), Schema.hasCurrentRoleNames(cib)));
         for (String name : List.of("on-fail", "record-pending", "enabled")) {
             changed.computeIfPresent(name, (key, value) -> value.toLowerCase(Locale.ROOT));
         }
@@ -277,7 +277,7 @@ final class Operations {
         Map<String, Map<String, List<String>>> intervals = new LinkedHashMap<>();
         for (Map<String, String> operation : operations) {
             String name = operation.getOrDefault("name", "");
-            String interval = operation.getOrDefault("interval", Interval.standard(name));
+            String interval = operation.getOrDefault("interval", Interval.defaultFor(name));
             OptionalLong seconds = Interval.seconds(interval);
             intervals
                     .computeIfAbsent(name, key -> new TreeMap<>())
@@ -286,7 +286,7 @@ final class Operations {
                             key -> new ArrayList<>())
                     .add(interval);
         }
-        StringBuilder twice = new StringBuilder();
+        StringBuilder duplicates = new StringBuilder();
         intervals.forEach(
                 (name, bySeconds) ->
                         bySeconds.values().stream()
@@ -294,13 +294,13 @@ final class Operations {
                                 .sorted(Comparator.comparing(same -> String.join("\0", same)))
                                 .forEach(
                                         same ->
-                                                twice.append('\n')
+                                                duplicates.append('\n')
                                                         .append(name)
                                                         .append(" with intervals ")
                                                         .append(String.join(", ", same))));
-        if (!twice.isEmpty()) {
+        if (!duplicates.isEmpty()) {
             reports.error(
-                    "multiple specification of the same operation with the same interval:" + twice);
+                    "multiple specification of the same operation with the same interval:" + duplicates);
         }
     }
 }

@@ -35,22 +35,22 @@ final class OptionChecks {
     }
 
     /** Returns the names that are not allowed, sorted. */
-    static List<String> unknown(Collection<String> given, Collection<String> allowed) {
-        List<String> unknown = new ArrayList<>(given);
+    static List<String> unknown(Collection<String> supplied, Collection<String> allowed) {
+        List<String> unknown = new ArrayList<>(supplied);
         unknown.removeAll(allowed);
         unknown.sort(null);
         return unknown;
     }
 
     /** Returns the message for an invalid value. */
-    static String invalidValue(String value, String name, String use) {
-        return "'%s' is not a valid %s value, use %s".formatted(value, name, use);
+    static String invalidValue(String value, String name, String allowedValues) {
+        return "'%s' is not a valid %s value, use %s".formatted(value, name, allowedValues);
     }
 
     /** Reports an option whose value is not one of the allowed values. */
     static void oneOf(
-            String name, Map<String, String> given, Set<String> allowed, Reports reports) {
-        String value = given.get(name);
+            String name, Map<String, String> supplied, Set<String> allowed, Reports reports) {
+        String value = supplied.get(name);
         if (value != null) {
             oneOf(name, value, allowed.contains(value), allowed, reports);
         }
@@ -58,8 +58,8 @@ final class OptionChecks {
 
     /** Reports a value if the caller has found it invalid. */
     static void oneOf(
-            String name, String value, boolean sound, Set<String> allowed, Reports reports) {
-        if (!sound) {
+            String name, String value, boolean valid, Set<String> allowed, Reports reports) {
+        if (!valid) {
             reports.error(invalidValue(value, name, Phrase.list(allowed)));
         }
     }

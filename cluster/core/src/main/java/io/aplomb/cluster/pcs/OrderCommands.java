@@ -33,13 +33,13 @@ final class OrderCommands implements CommandSet {
                     "then-instance");
 
     @Override
-    public PcsAnswer run(Call call) {
-        String word = call.words().isEmpty() ? "config" : call.word(0);
-        Call rest = call.words().isEmpty() ? call : call.from(1);
-        return switch (word) {
+    public PcsResult run(Invocation call) {
+        String arg = call.args().isEmpty() ? "config" : call.arg(0);
+        Invocation rest = call.args().isEmpty() ? call : call.from(1);
+        return switch (arg) {
             case "config" -> Constraints.config(rest, HEADING, NAME);
             case "show" -> {
-                OldForms.command("constraint order config", call);
+                Deprecations.command("constraint order config", call);
                 yield Constraints.config(rest, HEADING, NAME);
             }
             case "set" -> set(rest);
@@ -49,24 +49,24 @@ final class OrderCommands implements CommandSet {
     }
 
     /** {@code [ACTION] FIRST then [ACTION] THEN [OPTIONS]}. */
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("-f", "--force");
-        call.expectWords(3, Integer.MAX_VALUE);
+        call.expectArgs(3, Integer.MAX_VALUE);
         int next = 0;
         String firstAction = START;
-        if (ACTIONS.contains(call.word(0))) {
-            firstAction = call.word(next++);
+        if (ACTIONS.contains(call.arg(0))) {
+            firstAction = call.arg(next++);
         }
-        String first = call.word(next++);
-        if (!call.word(next++).equals("then")) {
+        String first = call.arg(next++);
+        if (!call.arg(next++).equals("then")) {
             throw InvalidCommand.usage();
         }
         String thenAction = START;
-        if (ACTIONS.contains(call.word(next))) {
-            thenAction = call.word(next++);
+        if (ACTIONS.contains(call.arg(next))) {
+            thenAction = call.arg(next++);
         }
-        String then = call.word(next++);
-        List<String> options = new ArrayList<>(call.from(next).words());
+        String then = call.arg(next++);
+        List<String> options = new ArrayList<>(call.from(next).args());
         if (options.contains("then")) {
             throw InvalidCommand.usageBecause(
                     "Multiple 'then's cannot be specified.",
@@ -81,8 +81,8 @@ final class OrderCommands implements CommandSet {
         return add(first, then, attributes(options, call), call);
     }
 
-    private static PcsAnswer add(
-            String first, String then, Map<String, String> attributes, Call call) {
+    private static PcsResult add(
+            String first, String then, Map<String, String> attributes, Invocation call) {
         String kind = attributes.getOrDefault(KIND, "Mandatory");
         String score = attributes.get("score");
         Map<String, String> complete = new LinkedHashMap<>(attributes);
@@ -98,7 +98,7 @@ final class OrderCommands implements CommandSet {
                         .with("first", first)
                         .with("then", then)
                         .withAttributesOf(Element.of("", complete));
-        Constraints.refuseDuplicates(order, OrderCommands::sense, call);
+        Constraints.refuseDuplicates(order, OrderCommands::duplicateKey, call);
         call.reports()
                 .note(
                         "Adding %s %s (%s)%s"
@@ -117,26 +117,26 @@ final class OrderCommands implements CommandSet {
     }
 
     private static String options(Map<String, String> attributes) {
-        List<String> told = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         attributes.forEach(
                 (name, value) -> {
                     if (!name.equals(KIND) && !name.equals("score")) {
-                        told.add(name + "=" + value);
+                        tokens.add(name + "=" + value);
                     }
                 });
-        return told.isEmpty() ? "" : " (Options: " + String.join(" ", told) + ")";
+        return tokens.isEmpty() ? "" : " (Options: " + String.join(" ", tokens) + ")";
     }
 
     /** Parses the options after the resources. The symmetrical attribute is placed last. */
-    private static Map<String, String> attributes(List<String> words, Call call) {
+    private static Map<String, String> attributes(List<String> args, Invocation call) {
         Map<String, String> attributes = new LinkedHashMap<>();
         String symmetrical = "";
-        for (String word : words) {
-            if (word.equals(SYMMETRICAL) || word.equals("nonsymmetrical")) {
-                symmetrical = word.equals(SYMMETRICAL) ? "true" : "false";
+        for (String arg : args) {
+            if (arg.equals(SYMMETRICAL) || arg.equals("nonsymmetrical")) {
+                symmetrical = arg.equals(SYMMETRICAL) ? "true" : "false";
                 continue;
             }
-            Map.Entry<String, String> option = Constraints.option(word);
+            Map.Entry<String, String> option = Constraints.option(arg);
             if (option.getKey().equals(SYMMETRICAL)) {
                 symmetrical = symmetrical(option.getValue());
                 continue;
@@ -179,7 +179,7 @@ final class OrderCommands implements CommandSet {
         }
     }
 
-    private static List<String> sense(Element order) {
+    private static List<String> duplicateKey(Element order) {
         return List.of(
                 order.attribute("first", ""),
                 order.attribute("then", ""),
@@ -187,7 +187,7 @@ final class OrderCommands implements CommandSet {
                 order.attribute("then-action", START).toLowerCase(Locale.ROOT));
     }
 
-    private static PcsAnswer set(Call call) {
+    private static PcsResult set(Invocation call) {
         call.options().only("--force", "-f");
         ConstraintSets sets = ConstraintSets.parse(call);
         Map<String, String> options = sets.options(Set.of(SYMMETRICAL, KIND), "order", call);
@@ -212,11 +212,11 @@ final class OrderCommands implements CommandSet {
     }
 
     /** Removes resources from all ordering constraints, and deletes the constraints that become empty. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         Element before = call.cib().section("constraints");
-        for (String resource : call.words()) {
+        for (String resource : call.args()) {
             call.cib()
                     .changeSection(
                             "constraints",

@@ -18,21 +18,21 @@ public final class Pcs {
     private static Map<String, CommandSet> commandSets() {
         Map<String, CommandSet> commands = new TreeMap<>();
         commands.put("constraint", new ConstraintCommands());
-        commands.put("acl", ElsewhereCommands::acl);
+        commands.put("acl", UnsupportedCommands::acl);
         commands.put("alert", new AlertCommands());
-        commands.put("booth", ElsewhereCommands::booth);
-        commands.put("client", ElsewhereCommands::client);
+        commands.put("booth", UnsupportedCommands::booth);
+        commands.put("client", UnsupportedCommands::client);
         commands.put("cluster", new ClusterCommands());
         commands.put("config", new ConfigCommands());
-        commands.put("dr", ElsewhereCommands::recovery);
+        commands.put("dr", UnsupportedCommands::recovery);
         commands.put("host", new HostCommands());
         commands.put("node", new NodeCommands());
-        commands.put("pcsd", ElsewhereCommands::daemon);
+        commands.put("pcsd", UnsupportedCommands::daemon);
         commands.put("property", new PropertyCommands());
-        commands.put("qdevice", ElsewhereCommands::quorumDevice);
+        commands.put("qdevice", UnsupportedCommands::quorumDevice);
         commands.put("quorum", new QuorumCommands());
         commands.put("status", new StatusCommands());
-        commands.put("ticket", ElsewhereCommands::booth);
+        commands.put("ticket", UnsupportedCommands::booth);
         commands.put("stonith", new StonithCommands());
         commands.put("tag", new TagCommands());
         commands.put("resource", new ResourceCommands());
@@ -45,34 +45,34 @@ public final class Pcs {
     }
 
     /** Runs a command line. */
-    public static PcsAnswer run(PcsRequest request) {
-        Options.Parsed parsed;
+    public static PcsResult run(PcsRequest request) {
+        PcsOptions.Parsed parsed;
         try {
-            parsed = Options.parse(request.words());
+            parsed = PcsOptions.parse(request.args());
         } catch (InvalidCommand refusal) {
             List<String> lines = new ArrayList<>(refusal.lines());
             if (refusal.isUsage()) {
                 lines.addAll(Usage.of(""));
             }
-            return new PcsAnswer.Refused(lines);
+            return new PcsResult.Refused(lines);
         }
-        Options options = parsed.options().onFile(!request.live());
-        if (options.has("--help") || isHelp(parsed.words())) {
-            return new PcsAnswer.Printed(help(parsed.words()), List.of());
+        PcsOptions options = parsed.options().onFile(!request.live());
+        if (options.has("--help") || isHelp(parsed.args())) {
+            return new PcsResult.Printed(help(parsed.args()), List.of());
         }
         Reports reports = new Reports(options.force());
-        parsed.old().forEach(reports::deprecation);
+        parsed.deprecations().forEach(reports::deprecation);
         return ROUTER.run(
-                new Call(request, parsed.words(), options, reports, new CibEdit(request.cib())));
+                new Invocation(request, parsed.args(), options, reports, new CibEdit(request.cib())));
     }
 
-    private static boolean isHelp(List<String> words) {
-        return (!words.isEmpty() && words.getFirst().equals("help"))
-                || (words.size() > 1 && words.get(1).equals("help"));
+    private static boolean isHelp(List<String> args) {
+        return (!args.isEmpty() && args.getFirst().equals("help"))
+                || (args.size() > 1 && args.get(1).equals("help"));
     }
 
-    private static String help(List<String> words) {
-        List<String> topic = new ArrayList<>(words);
+    private static String help(List<String> args) {
+        List<String> topic = new ArrayList<>(args);
         topic.remove("help");
         List<String> lines = new ArrayList<>(Usage.of(String.join(" ", topic)));
         if (lines.size() == 1) {

@@ -55,7 +55,7 @@ final class Phrase {
             case "does" -> "do";
             case "it" -> "they";
             default -> {
-                boolean hissing =
+                boolean sibilant =
                         noun.endsWith("s")
                                 || noun.endsWith("x")
                                 || noun.endsWith("ch")
@@ -64,7 +64,7 @@ final class Phrase {
                 if (y && noun.length() > 1 && "aeiou".indexOf(noun.charAt(noun.length() - 2)) < 0) {
                     yield noun.substring(0, noun.length() - 1) + "ies";
                 }
-                yield noun + (hissing ? "es" : "s");
+                yield noun + (sibilant ? "es" : "s");
             }
         };
     }

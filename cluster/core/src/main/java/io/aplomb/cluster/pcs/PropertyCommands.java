@@ -35,28 +35,28 @@ final class PropertyCommands implements CommandSet {
                     "config");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
-    private static PcsAnswer set(Call call) {
+    private static PcsResult set(Invocation call) {
         call.options().only("--force", "-f");
-        call.expectWords(1, Integer.MAX_VALUE);
-        return changed(Words.pairs(call.words()), call);
+        call.expectArgs(1, Integer.MAX_VALUE);
+        return changed(PcsArguments.pairs(call.args()), call);
     }
 
-    private static PcsAnswer unset(Call call) {
+    private static PcsResult unset(Invocation call) {
         call.options().only("--force", "-f");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         if (!call.options().force()) {
-            Words.unique(call.words());
+            PcsArguments.unique(call.args());
         }
         Map<String, String> emptied = new LinkedHashMap<>();
-        call.words().forEach(name -> emptied.put(name, ""));
+        call.args().forEach(name -> emptied.put(name, ""));
         return changed(emptied, call);
     }
 
-    private static PcsAnswer changed(Map<String, String> values, Call call) {
+    private static PcsResult changed(Map<String, String> values, Invocation call) {
         CibEdit cib = call.cib();
         if (cib.section(SECTION).child(SET).isEmpty()) {
             if (cib.exists(STANDARD_SET)) {
@@ -66,7 +66,7 @@ final class PropertyCommands implements CommandSet {
                                 + "' already exists. Find elements with the ID and remove them from"
                                 + " cluster configuration.");
             }
-            cib.book(STANDARD_SET);
+            cib.reserve(STANDARD_SET);
             cib.add(SECTION, Element.of(SET, Map.of("id", STANDARD_SET)));
         }
         Element set = cib.section(SECTION).childOrEmpty(SET);
@@ -74,10 +74,10 @@ final class PropertyCommands implements CommandSet {
         checkSafety(values, cib, call.reports());
         call.reports().stopOnErrors();
         cib.change(set.id(), found -> updated(found, values, cib));
-        Safety.warn(values.keySet(), call);
+        SafetyWarnings.warn(values.keySet(), call);
         for (String name : values.keySet()) {
             Property property = ClusterProperties.all().get(name);
-            if (property != null && property.kept() && !values.get(name).isEmpty()) {
+            if (property != null && property.ignored() && !values.get(name).isEmpty()) {
                 call.reports().warning("'" + name + "' is stored, but has no effect in Aplomb");
             }
         }
@@ -89,10 +89,10 @@ final class PropertyCommands implements CommandSet {
         Element changed = set;
         for (Map.Entry<String, String> pair : new TreeMap<>(values).entrySet()) {
             String name = pair.getKey();
-            boolean there =
+            boolean exists =
                     changed.children().stream()
                             .anyMatch(child -> name.equals(child.attribute("name")));
-            if (there) {
+            if (exists) {
                 changed = Pairs.updated(changed, Map.of(name, pair.getValue()), cib);
             } else if (!pair.getValue().isEmpty()) {
                 String part = name.substring(0, Math.min(ID_PART, name.length()));
@@ -135,9 +135,9 @@ final class PropertyCommands implements CommandSet {
         if (Collections.disjoint(values.keySet(), SafetySettings.NAMES)) {
             return;
         }
-        Map<String, String> whole = configured(cib);
-        whole.putAll(values);
-        SafetySettings.of(whole).problems().forEach(reports::error);
+        Map<String, String> merged = configured(cib);
+        merged.putAll(values);
+        SafetySettings.of(merged).problems().forEach(reports::error);
     }
 
     /** Validates the names. An unknown property can be removed but not set; one that the cluster maintains can be neither. */
@@ -170,28 +170,28 @@ final class PropertyCommands implements CommandSet {
                 || SafetySettings.NAMES.contains(name)) {
             return;
         }
-        String use = property.use(value);
-        if (use.isEmpty()) {
+        String hint = property.hintIfInvalid(value);
+        if (hint.isEmpty()) {
             return;
         }
-        reports.forceable(OptionChecks.invalidValue(value, name, use));
+        reports.forceable(OptionChecks.invalidValue(value, name, hint));
     }
 
-    private static PcsAnswer oldConfig(Call call) {
-        OldForms.command("property config", call);
+    private static PcsResult oldConfig(Invocation call) {
+        Deprecations.command("property config", call);
         return config(call);
     }
 
     /** {@code config [NAME | --all | --defaults]}. */
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         call.options().only("--defaults", "--all", "-f", "--output-format");
-        call.expectWords(0, 1);
+        call.expectArgs(0, 1);
         boolean all = call.options().has("--all");
         boolean defaults = call.options().has("--defaults");
         if (all && defaults) {
             throw InvalidCommand.because("you cannot specify both --all and --defaults");
         }
-        if ((all || defaults) && !call.words().isEmpty()) {
+        if ((all || defaults) && !call.args().isEmpty()) {
             throw InvalidCommand.because(
                     "you cannot specify a property when using --all or --defaults");
         }
@@ -202,11 +202,11 @@ final class PropertyCommands implements CommandSet {
         if (!defaults) {
             configured(call.cib()).forEach(shown::put);
         }
-        if (!call.words().isEmpty()) {
-            shown.keySet().retainAll(Set.of(call.word(0)));
-            if (shown.isEmpty() && ClusterProperties.defaults().containsKey(call.word(0))) {
+        if (!call.args().isEmpty()) {
+            shown.keySet().retainAll(Set.of(call.arg(0)));
+            if (shown.isEmpty() && ClusterProperties.defaults().containsKey(call.arg(0))) {
                 shown.put(
-                        call.word(0), ClusterProperties.defaults().getOrDefault(call.word(0), ""));
+                        call.arg(0), ClusterProperties.defaults().getOrDefault(call.arg(0), ""));
             }
         }
         return call.printed(text(shown, call.options().outputFormat("text", "cmd", "json")));
@@ -225,11 +225,11 @@ final class PropertyCommands implements CommandSet {
 
     private static String text(Map<String, String> properties, String format) {
         return switch (format) {
-            case "json" -> Json.text(new TreeMap<>(properties)) + "\n";
+            case "json" -> PcsJson.text(new TreeMap<>(properties)) + "\n";
             case "cmd" -> {
-                List<String> words = new ArrayList<>(List.of("pcs", "property", "set"));
-                properties.forEach((name, value) -> words.add(name + "=" + value));
-                yield properties.isEmpty() ? "" : ShellWords.line(words) + "\n";
+                List<String> tokens = new ArrayList<>(List.of("pcs", "property", "set"));
+                properties.forEach((name, value) -> tokens.add(name + "=" + value));
+                yield properties.isEmpty() ? "" : ShellQuoting.line(tokens) + "\n";
             }
             default -> {
                 StringBuilder out = new StringBuilder("Cluster Properties:\n");
@@ -245,15 +245,15 @@ final class PropertyCommands implements CommandSet {
         };
     }
 
-    private static PcsAnswer defaults(Call call) {
+    private static PcsResult defaults(Invocation call) {
         call.options().only("--full", "-f", "--output-format");
         Map<String, String> shown = new TreeMap<>(ClusterProperties.defaults());
-        if (!call.words().isEmpty()) {
-            requireKnown(call.words(), shown.keySet());
-            shown.keySet().retainAll(call.words());
+        if (!call.args().isEmpty()) {
+            requireKnown(call.args(), shown.keySet());
+            shown.keySet().retainAll(call.args());
         }
         if (call.options().outputFormat("text", "json").equals("json")) {
-            return call.printed(Json.text(shown) + "\n");
+            return call.printed(PcsJson.text(shown) + "\n");
         }
         StringBuilder out = new StringBuilder();
         shown.forEach((name, value) -> out.append(name).append('=').append(value).append('\n'));
@@ -269,23 +269,23 @@ final class PropertyCommands implements CommandSet {
     }
 
     /** {@code describe [NAME...] [--all|--full]}: prints the property descriptions. */
-    private static PcsAnswer describe(Call call) {
+    private static PcsResult describe(Invocation call) {
         call.options().only("--full", "--all", "-f", "--output-format");
-        requireKnown(call.words(), ClusterProperties.all().keySet());
+        requireKnown(call.args(), ClusterProperties.all().keySet());
         boolean all = call.options().has("--full") || call.options().has("--all");
         List<Property> chosen = new ArrayList<>();
         for (Property property : ClusterProperties.all().values()) {
             boolean wanted =
-                    call.words().isEmpty()
+                    call.args().isEmpty()
                             ? all || !property.advanced()
-                            : call.words().contains(property.name());
+                            : call.args().contains(property.name());
             if (wanted) {
                 chosen.add(property);
             }
         }
         if (call.options().outputFormat("text", "json").equals("json")) {
             return call.printed(
-                    Json.text(chosen.stream().map(PropertyCommands::json).toList()) + "\n");
+                    PcsJson.text(chosen.stream().map(PropertyCommands::json).toList()) + "\n");
         }
         StringBuilder out = new StringBuilder();
         chosen.forEach(property -> describe(property, out));
@@ -296,7 +296,7 @@ final class PropertyCommands implements CommandSet {
         out.append(property.name());
         out.append(property.advanced() ? " (advanced use only)\n" : "\n");
         out.append("  Description: ").append(property.description()).append('\n');
-        if (property.kept()) {
+        if (property.ignored()) {
             out.append("    Accepted, but has no effect in Aplomb.\n");
         }
         if (property.choices().isEmpty()) {
@@ -304,8 +304,8 @@ final class PropertyCommands implements CommandSet {
         } else {
             out.append("  Allowed values: ").append(Phrase.list(property.choices())).append('\n');
         }
-        if (!property.standard().isEmpty()) {
-            out.append("  Default: ").append(property.standard()).append('\n');
+        if (!property.defaultValue().isEmpty()) {
+            out.append("  Default: ").append(property.defaultValue()).append('\n');
         }
     }
 
@@ -314,11 +314,11 @@ final class PropertyCommands implements CommandSet {
         json.put("name", property.name());
         json.put("description", property.description());
         json.put("type", property.type());
-        json.put("default", property.standard());
+        json.put("default", property.defaultValue());
         json.put("choices", property.choices());
         json.put("advanced", property.advanced());
         json.put("readonly", property.readOnly());
-        json.put("effect", !property.kept());
+        json.put("effect", !property.ignored());
         return json;
     }
 }

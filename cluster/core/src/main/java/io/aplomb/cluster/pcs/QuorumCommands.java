@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pcs;
 
-import io.aplomb.cluster.pcs.ClusterOrder.Subject;
+import io.aplomb.cluster.pcs.ClusterRequest.Subject;
 import java.util.Map;
 
 /** Implements {@code pcs quorum}. A witness replaces Corosync's quorum device. */
@@ -39,37 +39,37 @@ final class QuorumCommands implements CommandSet {
                     "config");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
-    private static PcsAnswer expectVotes(Call call) {
+    private static PcsResult expectVotes(Invocation call) {
         call.options().only();
-        call.expectWords(1, 1);
-        String votes = call.word(0);
+        call.expectArgs(1, 1);
+        String votes = call.arg(0);
         if (!votes.matches("0*[1-9]\\d{0,2}")) {
             throw InvalidCommand.because(
                     OptionChecks.invalidValue(votes, "expected votes", "a positive integer"));
         }
-        return ClusterCommands.order(new ClusterOrder.ExpectVotes(Integer.parseInt(votes)), call);
+        return ClusterCommands.delegate(new ClusterRequest.ExpectVotes(Integer.parseInt(votes)), call);
     }
 
-    private static PcsAnswer unblock(Call call) {
+    private static PcsResult unblock(Invocation call) {
         call.options().only("--force");
-        call.expectWords(0, 0);
-        return ClusterCommands.order(new ClusterOrder.Unblock(call.options().force()), call);
+        call.expectArgs(0, 0);
+        return ClusterCommands.delegate(new ClusterRequest.Unblock(call.options().force()), call);
     }
 
-    private static PcsAnswer addWitness(Call call) {
+    private static PcsResult addWitness(Invocation call) {
         call.options().only("--wait", "--force");
-        ClusterOrder.Host host = HostWords.host(call.word(0), call.from(1).words());
-        return ClusterCommands.order(new ClusterOrder.AddWitness(host), call);
+        ClusterRequest.Host host = HostArguments.host(call.arg(0), call.from(1).args());
+        return ClusterCommands.delegate(new ClusterRequest.AddWitness(host), call);
     }
 
-    private static PcsAnswer removeWitness(Call call) {
+    private static PcsResult removeWitness(Invocation call) {
         call.options().only("--force");
-        call.expectWords(0, 1);
-        return ClusterCommands.order(
-                new ClusterOrder.RemoveWitness(call.words().isEmpty() ? "" : call.word(0)), call);
+        call.expectArgs(0, 1);
+        return ClusterCommands.delegate(
+                new ClusterRequest.RemoveWitness(call.args().isEmpty() ? "" : call.arg(0)), call);
     }
 }

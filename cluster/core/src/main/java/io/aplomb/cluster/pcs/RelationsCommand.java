@@ -78,10 +78,10 @@ final class RelationsCommand implements CommandSet {
     }
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         call.options().only("-f", "--full");
-        call.expectWords(1, 1);
-        String id = call.word(0);
+        call.expectArgs(1, 1);
+        String id = call.arg(0);
         Optional<Element> resource = new ResourceTree(call.cib()).find(id);
         if (resource.isEmpty()) {
             throw InvalidCommand.because(
@@ -99,11 +99,11 @@ final class RelationsCommand implements CommandSet {
 
     private static Node tree(Element resource, CibEdit cib) {
         Node root = new Node(Kind.RESOURCE, resource, null);
-        Set<String> met = new HashSet<>();
+        Set<String> visited = new HashSet<>();
         Deque<Node> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
             Node node = open.removeFirst();
-            if (!met.add(node.key())) {
+            if (!visited.add(node.key())) {
                 node.leaf = true;
                 continue;
             }
@@ -259,12 +259,12 @@ final class RelationsCommand implements CommandSet {
     }
 
     private static String options(Element element, Set<String> names) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         for (Map.Entry<String, String> attribute : new TreeMap<>(element.attributes()).entrySet()) {
             if (names.contains(attribute.getKey())) {
-                words.add(attribute.getKey() + "=" + attribute.getValue());
+                tokens.add(attribute.getKey() + "=" + attribute.getValue());
             }
         }
-        return String.join(" ", words);
+        return String.join(" ", tokens);
     }
 }

@@ -11,22 +11,22 @@ final class ResourceAgents {
     private ResourceAgents() {}
 
     /** Resolves a full or short agent name. */
-    static AgentName name(String given, Call call) {
+    static AgentName name(String text, Invocation call) {
         try {
-            return given.contains(":")
-                    ? AgentName.parse(given)
-                    : AgentName.guess(given, call.agents(), call.reports());
+            return text.contains(":")
+                    ? AgentName.parse(text)
+                    : AgentName.guess(text, call.agents(), call.reports());
         } catch (InvalidCommand refusal) {
             throw refusal.withReport(Reports.UNABLE);
         }
     }
 
     /** Returns the agent's metadata, or empty if the agent is missing and {@code --force} is set. @throws InvalidCommand if the agent is missing and {@code --force} is not set */
-    static Optional<AgentMetadata> metadata(AgentName name, Call call) {
+    static Optional<AgentMetadata> metadata(AgentName name, Invocation call) {
         return switch (call.agents().lookup(name.full())) {
             case AgentCatalog.Found found -> Optional.of(found.metadata());
             case AgentCatalog.Absent absent -> {
-                call.reports().forceable(absence(name, absent));
+                call.reports().forceable(notInstalledMessage(name, absent));
                 suggest(name, call);
                 call.reports().stopOnErrors();
                 yield Optional.empty();
@@ -35,12 +35,12 @@ final class ResourceAgents {
     }
 
     /** Suggests a similar name for a missing agent. */
-    private static void suggest(AgentName name, Call call) {
+    private static void suggest(AgentName name, Invocation call) {
         Suggestions.nearest(name.full(), call.agents().names())
                 .ifPresent(near -> call.reports().note("Hint: did you mean '" + near + "'?"));
     }
 
-    static String absence(AgentName name, AgentCatalog.Absent absent) {
+    static String notInstalledMessage(AgentName name, AgentCatalog.Absent absent) {
         return "Agent '"
                 + name.full()
                 + "' is not installed or does not provide valid metadata: "
@@ -58,7 +58,7 @@ final class ResourceAgents {
             AgentName name,
             Optional<AgentMetadata> known,
             String of,
-            Call call) {
+            Invocation call) {
         if (!name.isOcf()) {
             for (String option : List.of("globally-unique", "promotable")) {
                 if (Validation.isTrue(options.getOrDefault(option, "0"))) {

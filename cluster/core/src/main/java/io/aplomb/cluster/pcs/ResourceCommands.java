@@ -34,10 +34,10 @@ final class ResourceCommands implements CommandSet {
         commands.put("ban", ResourceMove::ban);
         commands.put("clear", ResourceMove::clear);
         commands.put("relocate", relocate());
-        commands.put("utilization", Utilization::resource);
-        commands.put("failcount", FailCounts.ROUTER);
-        commands.put("cleanup", FailCounts::cleanup);
-        commands.put("refresh", FailCounts::refresh);
+        commands.put("utilization", UtilizationCommands::resource);
+        commands.put("failcount", FailCountCommands.ROUTER);
+        commands.put("cleanup", FailCountCommands::cleanup);
+        commands.put("refresh", FailCountCommands::refresh);
         commands.put("relations", new RelationsCommand());
         commands.put("list", AgentCommands::list);
         commands.put("describe", AgentCommands::describe);
@@ -79,7 +79,7 @@ final class ResourceCommands implements CommandSet {
     }
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 }

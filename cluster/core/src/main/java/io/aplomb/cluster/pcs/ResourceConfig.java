@@ -21,16 +21,16 @@ record ResourceConfig(
     }
 
     /** {@code pcs resource config}. */
-    static PcsAnswer resources(Call call) {
+    static PcsResult resources(Invocation call) {
         return show(call, false);
     }
 
     /** {@code pcs stonith config}. */
-    static PcsAnswer stonith(Call call) {
+    static PcsResult stonith(Invocation call) {
         return show(call, true);
     }
 
-    private static PcsAnswer show(Call call, boolean stonith) {
+    private static PcsResult show(Invocation call, boolean stonith) {
         call.options().only("-f", "--output-format");
         ResourceConfig config = all(call.cib(), stonith).only(call, stonith);
         String text =
@@ -73,31 +73,31 @@ record ResourceConfig(
     }
 
     /** Restricts the selection to the resources that the arguments name and their descendants, sorted by id. */
-    private ResourceConfig only(Call call, boolean stonith) {
-        if (call.words().isEmpty()) {
+    private ResourceConfig only(Invocation call, boolean stonith) {
+        if (call.args().isEmpty()) {
             return this;
         }
         String label = stonith ? "stonith device" : "resource";
-        Set<String> asked = new LinkedHashSet<>();
-        Set<String> concerned = new LinkedHashSet<>();
-        for (String id : new LinkedHashSet<>(call.words())) {
+        Set<String> requested = new LinkedHashSet<>();
+        Set<String> included = new LinkedHashSet<>();
+        for (String id : new LinkedHashSet<>(call.args())) {
             Optional<Element> found = find(id);
             if (found.isEmpty()) {
                 call.reports().warning("Unable to find " + label + " '" + id + "'");
                 continue;
             }
-            asked.add(id);
-            concerned.add(id);
-            ResourceTree.allInner(found.get()).forEach(inner -> concerned.add(inner.id()));
+            requested.add(id);
+            included.add(id);
+            ResourceTree.allInner(found.get()).forEach(inner -> included.add(inner.id()));
         }
-        if (asked.isEmpty()) {
+        if (requested.isEmpty()) {
             throw InvalidCommand.because("No " + label + " found");
         }
         return new ResourceConfig(
-                sorted(primitives, concerned),
-                sorted(groups, concerned),
-                sorted(clones, concerned),
-                asked);
+                sorted(primitives, included),
+                sorted(groups, included),
+                sorted(clones, included),
+                requested);
     }
 
     private Optional<Element> find(String id) {

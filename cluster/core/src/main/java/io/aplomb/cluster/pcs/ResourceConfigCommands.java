@@ -27,19 +27,19 @@ final class ResourceConfigCommands {
             commands.add(
                     command(
                             List.of("pcs", "resource", "group", "add", group.id()),
-                            List.of(ShellWords.line(members))));
+                            List.of(ShellQuoting.line(members))));
             String meta = pairs(group, Pairs.META);
             if (!meta.isEmpty()) {
                 commands.add(
                         command(List.of("pcs", "resource", "meta", group.id()), List.of(meta)));
             }
         }
-        config.clones().forEach(clone -> commands.add(copy(clone)));
+        config.clones().forEach(clone -> commands.add(cloneCommand(clone)));
         return String.join(";\n", commands);
     }
 
-    private static String command(List<String> words, List<String> lines) {
-        StringBuilder text = new StringBuilder(ShellWords.line(words));
+    private static String command(List<String> args, List<String> lines) {
+        StringBuilder text = new StringBuilder(ShellQuoting.line(args));
         lines.forEach(line -> text.append(" \\\n  ").append(line));
         return text.toString();
     }
@@ -52,10 +52,10 @@ final class ResourceConfigCommands {
         if (!operations.isEmpty()) {
             lines.add("op");
             for (Element operation : operations) {
-                List<String> words = new ArrayList<>();
+                List<String> args = new ArrayList<>();
                 ResourceConfig.operationPairs(operation)
-                        .forEach(pair -> words.add(String.join("=", pair)));
-                lines.add("  " + operation.attribute("name", "") + " " + ShellWords.line(words));
+                        .forEach(pair -> args.add(String.join("=", pair)));
+                lines.add("  " + operation.attribute("name", "") + " " + ShellQuoting.line(args));
             }
         }
         addUnlessEmpty(lines, "meta ", pairs(primitive, Pairs.META));
@@ -72,7 +72,7 @@ final class ResourceConfigCommands {
                 lines);
     }
 
-    private static String copy(Element clone) {
+    private static String cloneCommand(Element clone) {
         String meta = pairs(clone, Pairs.META);
         if (clone.is("master")) {
             meta = meta.isEmpty() ? "promotable=true" : meta + " promotable=true";
@@ -90,10 +90,10 @@ final class ResourceConfigCommands {
     }
 
     private static String pairs(Element resource, String kind) {
-        List<String> words = new ArrayList<>();
+        List<String> args = new ArrayList<>();
         for (Element pair : resource.childOrEmpty(kind).children("nvpair")) {
-            words.add(pair.attribute("name", "") + "=" + pair.attribute("value", ""));
+            args.add(pair.attribute("name", "") + "=" + pair.attribute("value", ""));
         }
-        return ShellWords.line(words);
+        return ShellQuoting.line(args);
     }
 }

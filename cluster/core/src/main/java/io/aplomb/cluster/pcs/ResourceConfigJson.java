@@ -15,10 +15,10 @@ final class ResourceConfigJson {
     static String text(ResourceConfig config) {
         Map<String, @Nullable Object> root = new LinkedHashMap<>();
         root.put("primitives", config.primitives().stream().map(one -> primitive(one)).toList());
-        root.put("clones", config.clones().stream().map(one -> copies(one)).toList());
+        root.put("clones", config.clones().stream().map(one -> cloneJson(one)).toList());
         root.put("groups", config.groups().stream().map(one -> group(one)).toList());
         root.put("bundles", List.of());
-        return Json.text(root);
+        return PcsJson.text(root);
     }
 
     private static Map<String, @Nullable Object> primitive(Element primitive) {
@@ -50,8 +50,8 @@ final class ResourceConfigJson {
         json.put("start_delay", operation.attribute("start-delay"));
         json.put("interval_origin", operation.attribute("interval-origin"));
         json.put("timeout", operation.attribute("timeout"));
-        json.put("enabled", truth(operation.attribute("enabled")));
-        json.put("record_pending", truth(operation.attribute("record-pending")));
+        json.put("enabled", toBoolean(operation.attribute("enabled")));
+        json.put("record_pending", toBoolean(operation.attribute("record-pending")));
         String role = operation.attribute("role");
         json.put("role", role == null ? null : Roles.primary(role));
         json.put("on_fail", operation.attribute("on-fail"));
@@ -59,7 +59,7 @@ final class ResourceConfigJson {
         return json;
     }
 
-    private static @Nullable Boolean truth(@Nullable String value) {
+    private static @Nullable Boolean toBoolean(@Nullable String value) {
         return value == null ? null : Boolean.valueOf(Validation.isTrue(value));
     }
 
@@ -109,7 +109,7 @@ final class ResourceConfigJson {
         return json;
     }
 
-    private static Map<String, @Nullable Object> copies(Element clone) {
+    private static Map<String, @Nullable Object> cloneJson(Element clone) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("id", clone.id());
         json.put("description", clone.attribute("description"));
@@ -128,8 +128,8 @@ final class ResourceConfigJson {
             return List.of(set("", Map.of(), List.of(promotable)));
         }
         List<@Nullable Object> pairs = new ArrayList<>();
-        if (sets.getFirst().get("nvpairs") instanceof List<?> given) {
-            pairs.addAll(given);
+        if (sets.getFirst().get("nvpairs") instanceof List<?> existing) {
+            pairs.addAll(existing);
         }
         pairs.add(promotable);
         sets.getFirst().put("nvpairs", pairs);

@@ -32,7 +32,7 @@ final class ResourceCreate implements CommandSet {
     }
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         call.options()
                 .only(
                         "--agent-validation",
@@ -44,11 +44,11 @@ final class ResourceCreate implements CommandSet {
                         "--no-default-ops",
                         "--wait",
                         "-f");
-        call.expectWords(2, Integer.MAX_VALUE);
+        call.expectArgs(2, Integer.MAX_VALUE);
         Parts parts = parse(call);
-        checkPlace(call.options());
-        String id = call.word(0);
-        AgentName name = ResourceAgents.name(call.word(1), call);
+        checkPosition(call.options());
+        String id = call.arg(0);
+        AgentName name = ResourceAgents.name(call.arg(1), call);
         if (name.isStonith()) {
             call.reports().deprecation(StonithMismatch.of("fence agent"));
         }
@@ -56,7 +56,7 @@ final class ResourceCreate implements CommandSet {
     }
 
     /** {@code pcs stonith create}. */
-    static PcsAnswer device(Call call) {
+    static PcsResult device(Invocation call) {
         call.options()
                 .only(
                         "--before",
@@ -68,14 +68,14 @@ final class ResourceCreate implements CommandSet {
                         "--agent-validation",
                         "--wait",
                         "-f");
-        checkPlace(call.options());
-        call.expectWords(2, Integer.MAX_VALUE);
-        Words.Groups groups = Words.group(call.from(2).words(), Set.of("op", "meta"));
+        checkPosition(call.options());
+        call.expectArgs(2, Integer.MAX_VALUE);
+        PcsArguments.Groups groups = PcsArguments.group(call.from(2).args(), Set.of("op", "meta"));
         Parts parts =
                 new Parts(
-                        Words.pairs(groups.first()),
+                        PcsArguments.pairs(groups.first()),
                         Operations.parse(groups.each("op")),
-                        Words.pairs(groups.words("meta")),
+                        PcsArguments.pairs(groups.args("meta")),
                         Optional.empty(),
                         "");
         if (call.options().has("--group")) {
@@ -84,7 +84,7 @@ final class ResourceCreate implements CommandSet {
                             "Option to group stonith resource is deprecated and will be removed in"
                                     + " a future release.");
         }
-        String type = call.word(1);
+        String type = call.arg(1);
         if (type.contains(":")) {
             call.reports()
                     .error(
@@ -94,15 +94,15 @@ final class ResourceCreate implements CommandSet {
                                     + " can be obtained by using command 'pcs stonith list'.");
             call.reports().stopOnErrors();
         }
-        return create(call.word(0), AgentName.parse("stonith:" + type), parts, call);
+        return create(call.arg(0), AgentName.parse("stonith:" + type), parts, call);
     }
 
-    private static PcsAnswer create(String id, AgentName name, Parts given, Call call) {
+    private static PcsResult create(String id, AgentName name, Parts specified, Invocation call) {
         Optional<AgentMetadata> known = ResourceAgents.metadata(name, call);
         Parts parts =
-                call.isOfStonith() && known.filter(ResourceCreate::isUnfencing).isPresent()
-                        ? given.unfencing()
-                        : given;
+                call.isStonithCommand() && known.filter(ResourceCreate::isUnfencing).isPresent()
+                        ? specified.unfencing()
+                        : specified;
         parts.cloneOptions()
                 .ifPresent(clone -> ResourceAgents.checkClone(clone, name, known, "", call));
         call.reports().stopOnErrors();
@@ -126,26 +126,26 @@ final class ResourceCreate implements CommandSet {
                 .filter(action -> action.name().equals("on"))
                 .map(AgentMetadata.Action::attributes)
                 .anyMatch(
-                        given ->
-                                Validation.isTrue(given.getOrDefault("automatic", ""))
-                                        && Validation.isTrue(given.getOrDefault("on_target", "")));
+                        specified ->
+                                Validation.isTrue(specified.getOrDefault("automatic", ""))
+                                        && Validation.isTrue(specified.getOrDefault("on_target", "")));
     }
 
-    private static Parts parse(Call call) {
-        Words.Groups groups = Words.group(call.from(2).words(), KEYWORDS);
-        Map<String, String> meta = Words.pairs(groups.words("meta"));
+    private static Parts parse(Invocation call) {
+        PcsArguments.Groups groups = PcsArguments.group(call.from(2).args(), KEYWORDS);
+        Map<String, String> meta = PcsArguments.pairs(groups.args("meta"));
         Map<String, String> parameters = parameters(groups.first());
         List<Map<String, String>> operations = Operations.parse(groups.each("op"));
         Optional<Map<String, String>> clone = Optional.empty();
         String cloneId = "";
         for (String keyword : List.of("clone", PROMOTABLE)) {
             if (groups.has(keyword)) {
-                List<String> words = groups.words(keyword);
-                if (!words.isEmpty() && !words.getFirst().contains("=")) {
-                    cloneId = words.getFirst();
-                    words = words.subList(1, words.size());
+                List<String> args = groups.args(keyword);
+                if (!args.isEmpty() && !args.getFirst().contains("=")) {
+                    cloneId = args.getFirst();
+                    args = args.subList(1, args.size());
                 }
-                clone = Optional.of(Words.pairs(words));
+                clone = Optional.of(PcsArguments.pairs(args));
             }
         }
         checkKinds(groups, call.options());
@@ -160,18 +160,18 @@ final class ResourceCreate implements CommandSet {
         return new Parts(parameters, operations, meta, clone, cloneId);
     }
 
-    private static Map<String, String> parameters(List<String> words) {
-        if (words.contains("master")) { // pcs 0.9 syntax.
+    private static Map<String, String> parameters(List<String> args) {
+        if (args.contains("master")) { // pcs 0.9 syntax.
             throw InvalidCommand.because(
                     "missing value of 'master' option",
                     "Master/Slave resources have been renamed to promotable clones, please use the"
                             + " 'promotable' keyword instead of 'master'. See 'man pcs' -> Changes"
                             + " in pcs-0.10.");
         }
-        return Words.pairs(words);
+        return PcsArguments.pairs(args);
     }
 
-    private static void checkKinds(Words.Groups groups, Options options) {
+    private static void checkKinds(PcsArguments.Groups groups, PcsOptions options) {
         int kinds = options.has("--group") ? 1 : 0;
         for (String keyword : List.of("clone", PROMOTABLE, "bundle")) {
             kinds += groups.has(keyword) ? 1 : 0;
@@ -185,7 +185,7 @@ final class ResourceCreate implements CommandSet {
         }
     }
 
-    private static void checkPlace(Options options) {
+    private static void checkPosition(PcsOptions options) {
         boolean before = options.has("--before");
         boolean after = options.has("--after");
         boolean group = options.has("--group");
@@ -201,19 +201,19 @@ final class ResourceCreate implements CommandSet {
     }
 
     private static void create(
-            String id, AgentName name, Optional<AgentMetadata> known, Parts parts, Call call) {
+            String id, AgentName name, Optional<AgentMetadata> known, Parts parts, Invocation call) {
         CibEdit cib = call.cib();
         if (!parts.cloneId().isEmpty()) {
             Ids.checkNew(parts.cloneId(), "id", cib, call.reports());
             call.reports().stopOnErrors();
         }
-        Optional<GroupPlace> place =
-                call.options().value("--group").map(group -> GroupPlace.of(group, call));
-        if (cib.exists(id) || cib.isBooked(id)) {
+        Optional<GroupPosition> position =
+                call.options().value("--group").map(group -> GroupPosition.of(group, call));
+        if (cib.exists(id) || cib.isReserved(id)) {
             throw InvalidCommand.because("'" + id + "' already exists");
         }
         Reports form = new Reports(false);
-        Ids.check(id, call.isOfStonith() ? "stonith name" : "resource name", form);
+        Ids.check(id, call.isStonithCommand() ? "stonith name" : "resource name", form);
         if (form.hasErrors()) {
             throw InvalidCommand.because(form.lines().getFirst().substring("Error: ".length()));
         }
@@ -230,7 +230,7 @@ final class ResourceCreate implements CommandSet {
             Validation.notEmpty(parts.parameters(), call.reports());
         }
         call.reports().stopOnErrors();
-        cib.book(id);
+        cib.reserve(id);
         Element primitive = primitive(id, name, parts, operations, cib);
         boolean disabled = call.options().has("--disabled");
         if (parts.cloneOptions().isPresent()) {
@@ -249,7 +249,7 @@ final class ResourceCreate implements CommandSet {
             return;
         }
         Element created = disabled ? disabled(primitive, cib) : primitive;
-        place.ifPresentOrElse(
+        position.ifPresentOrElse(
                 group -> group.insert(List.of(created), call), () -> cib.add("resources", created));
     }
 

@@ -11,16 +11,16 @@ import java.util.Set;
 final class ResourceDelete implements CommandSet {
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         call.options().only("-f", "--force");
-        call.expectWords(1, 1);
-        String id = call.word(0);
+        call.expectArgs(1, 1);
+        String id = call.arg(0);
         StonithMismatch.warn(List.of(id), "delete", call);
-        return delete(id, call.isOfStonith() ? "stonith" : "resource", call);
+        return delete(id, call.isStonithCommand() ? "stonith" : "resource", call);
     }
 
     /** Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is set. @param command the top-level command, {@code resource} or {@code stonith} */
-    static PcsAnswer delete(String id, String command, Call call) {
+    static PcsResult delete(String id, String command, Invocation call) {
         Optional<Element> found = new ResourceTree(call.cib()).find(id);
         found.ifPresent(resource -> refuseTagged(resource, call));
         if (call.request().live() && !call.options().force() && found.isPresent()) {
@@ -35,7 +35,7 @@ final class ResourceDelete implements CommandSet {
         return call.done();
     }
 
-    private static Element stopped(String id, Call call) {
+    private static Element stopped(String id, Invocation call) {
         CibEdit copy = new CibEdit(call.cib().root());
         copy.change(
                 id,
@@ -44,9 +44,9 @@ final class ResourceDelete implements CommandSet {
         return copy.root();
     }
 
-    private static void refuseTagged(Element resource, Call call) {
+    private static void refuseTagged(Element resource, Invocation call) {
         Set<String> tags =
-                new References(call.cib(), call.reports()).tags(deletedWith(resource, call));
+                new ResourceReferences(call.cib(), call.reports()).tags(deletedWith(resource, call));
         if (!tags.isEmpty()) {
             throw InvalidCommand.because(
                     "Unable to remove resource '%s' because it is referenced in %s: %s"
@@ -58,7 +58,7 @@ final class ResourceDelete implements CommandSet {
     }
 
     /** Returns everything that is deleted with a resource: its descendants, and the parents it leaves empty. */
-    private static List<Element> deletedWith(Element resource, Call call) {
+    private static List<Element> deletedWith(Element resource, Invocation call) {
         List<Element> all = new ArrayList<>(ResourceTree.allInner(resource));
         all.add(resource);
         ResourceTree tree = new ResourceTree(call.cib());
@@ -73,7 +73,7 @@ final class ResourceDelete implements CommandSet {
         return all;
     }
 
-    private static void delete(String id, Call call) {
+    private static void delete(String id, Invocation call) {
         CibEdit cib = call.cib();
         Optional<Element> found = new ResourceTree(cib).find(id);
         Optional<Element> resource =
@@ -93,7 +93,7 @@ final class ResourceDelete implements CommandSet {
         }
     }
 
-    private static void deleteGroup(Element group, Call call) {
+    private static void deleteGroup(Element group, Invocation call) {
         Reports reports = call.reports();
         reports.note("Removing group: " + group.id() + " (and all resources within group)");
         reports.note("Stopping all resources in group: " + group.id() + "...");
@@ -103,10 +103,10 @@ final class ResourceDelete implements CommandSet {
         group.children("primitive").forEach(member -> deletePrimitive(member, call));
     }
 
-    private static void deletePrimitive(Element primitive, Call call) {
+    private static void deletePrimitive(Element primitive, Invocation call) {
         String id = primitive.id();
         CibEdit cib = call.cib();
-        References references = new References(cib, call.reports());
+        ResourceReferences references = new ResourceReferences(cib, call.reports());
         references.remove(id, true);
         Pairs.value(primitive, Pairs.META, GuestNodes.NAME)
                 .ifPresent(node -> references.removeNode(node, true));
@@ -122,9 +122,9 @@ final class ResourceDelete implements CommandSet {
         }
     }
 
-    private static void deleteLast(String id, Element group, Call call) {
+    private static void deleteLast(String id, Element group, Invocation call) {
         CibEdit cib = call.cib();
-        References references = new References(cib, call.reports());
+        ResourceReferences references = new ResourceReferences(cib, call.reports());
         Optional<Element> clone = cib.parentOf(group.id()).filter(ResourceTree::isClone);
         if (clone.isPresent()) {
             references.remove(group.id(), false);

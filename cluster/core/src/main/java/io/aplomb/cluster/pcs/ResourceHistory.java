@@ -41,8 +41,8 @@ final class ResourceHistory {
     private static boolean isActive(Element history, boolean promoted) {
         Optional<Element> last =
                 history.children("lrm_rsc_op").stream()
-                        .filter(operation -> call(operation) >= 0)
-                        .max((one, other) -> Integer.compare(call(one), call(other)));
+                        .filter(operation -> callId(operation) >= 0)
+                        .max((one, other) -> Integer.compare(callId(one), callId(other)));
         if (last.isEmpty()) {
             return false;
         }
@@ -57,8 +57,8 @@ final class ResourceHistory {
         };
     }
 
-    private static int call(Element operation) {
-        String call = operation.attribute("call-id", "-1");
-        return call.matches("\\d{1,9}") ? Integer.parseInt(call) : -1;
+    private static int callId(Element operation) {
+        String id = operation.attribute("call-id", "-1");
+        return id.matches("\\d{1,9}") ? Integer.parseInt(id) : -1;
     }
 }

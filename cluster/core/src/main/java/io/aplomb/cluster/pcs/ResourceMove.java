@@ -41,9 +41,9 @@ final class ResourceMove {
 
     private ResourceMove() {}
 
-    static PcsAnswer moveWithConstraint(Call call) {
+    static PcsResult moveWithConstraint(Invocation call) {
         call.options().only("-f", PROMOTED, WAIT);
-        Optional<Wait> wait = words(call, "move", 3);
+        Optional<Wait> wait = checkArgs(call, "move", 3);
         Target target = target(call, true);
         if (!target.node().isEmpty()) {
             prefer(target, call);
@@ -57,16 +57,16 @@ final class ResourceMove {
         return Wait.finish(wait, List.of(target.id()), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    static PcsAnswer move(Call call) {
+    static PcsResult move(Invocation call) {
         call.options().only("--autodelete", PROMOTED, "--strict", WAIT);
-        Optional<Wait> wait = words(call, "move", 2);
+        Optional<Wait> wait = checkArgs(call, "move", 2);
         if (call.options().has("--autodelete")) {
             call.reports()
                     .deprecation(
                             "Option '--autodelete' is deprecated. There is no need to use it as its"
                                     + " functionality is default now.");
         }
-        if (call.words().stream().anyMatch(word -> word.startsWith("lifetime="))) {
+        if (call.args().stream().anyMatch(arg -> arg.startsWith("lifetime="))) {
             throw InvalidCommand.because(
                     "Option 'lifetime' has been removed, use 'pcs resource move-with-constraint'");
         }
@@ -76,15 +76,15 @@ final class ResourceMove {
         }
         List<String> undo = new ArrayList<>(List.of("resource", "clear", target.id()));
         if (target.node().isEmpty()) {
-            Reports unheard = new Reports(false);
+            Reports discarded = new Reports(false);
             undo.add(
                     ban(
                             target,
-                            new Call(
+                            new Invocation(
                                     call.request(),
-                                    call.words(),
+                                    call.args(),
                                     call.options(),
-                                    unheard,
+                                    discarded,
                                     call.cib()),
                             "move"));
         } else {
@@ -105,37 +105,37 @@ final class ResourceMove {
                         undo));
     }
 
-    static PcsAnswer ban(Call call) {
+    static PcsResult ban(Invocation call) {
         call.options().only("-f", PROMOTED, WAIT);
-        Optional<Wait> wait = words(call, "ban", 3);
+        Optional<Wait> wait = checkArgs(call, "ban", 3);
         Target target = target(call, false);
         ban(target, call, "ban");
         return Wait.finish(wait, List.of(target.id()), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    private static Optional<Wait> words(Call call, String what, int atMost) {
-        if (call.words().isEmpty()) {
-            throw InvalidCommand.because("must specify a resource to " + what);
+    private static Optional<Wait> checkArgs(Invocation call, String verb, int atMost) {
+        if (call.args().isEmpty()) {
+            throw InvalidCommand.because("must specify a resource to " + verb);
         }
-        call.expectWords(1, atMost);
+        call.expectArgs(1, atMost);
         return Wait.of(call);
     }
 
-    private static Target target(Call call, boolean moved) {
+    private static Target target(Invocation call, boolean moved) {
         String node = "";
         String lifetime = "";
-        for (String word : call.from(1).words()) {
-            if (word.startsWith("lifetime=") && lifetime.isEmpty()) {
-                lifetime = word.substring("lifetime=".length());
-            } else if (node.isEmpty() && !word.startsWith("lifetime=")) {
-                node = word;
+        for (String arg : call.from(1).args()) {
+            if (arg.startsWith("lifetime=") && lifetime.isEmpty()) {
+                lifetime = arg.substring("lifetime=".length());
+            } else if (node.isEmpty() && !arg.startsWith("lifetime=")) {
+                node = arg;
             } else {
                 throw InvalidCommand.usage();
             }
         }
         Reports reports = call.reports();
         boolean promoted = call.options().has(PROMOTED);
-        Optional<Element> resource = new ResourceTree(call.cib()).find(call.word(0), reports);
+        Optional<Element> resource = new ResourceTree(call.cib()).find(call.arg(0), reports);
         resource.ifPresent(
                 found -> {
                     if (moved) {
@@ -153,13 +153,13 @@ final class ResourceMove {
                 promoted);
     }
 
-    private static void checkNode(String node, Call call) {
+    private static void checkNode(String node, Invocation call) {
         if (!node.isEmpty() && !nodes(call).contains(node)) {
             call.reports().error("Node '" + node + "' does not appear to exist in configuration");
         }
     }
 
-    private static Set<String> nodes(Call call) {
+    private static Set<String> nodes(Invocation call) {
         Set<String> names = new TreeSet<>(GuestNodes.names(call.cib()));
         call.cib()
                 .section("nodes")
@@ -168,13 +168,13 @@ final class ResourceMove {
         return names;
     }
 
-    private static void warnOfStonith(Element resource, Call call) {
+    private static void warnOfStonith(Element resource, Invocation call) {
         if (ResourceTree.isStonith(resource)) {
             call.reports().deprecation(StonithMismatch.of("stonith device"));
         }
     }
 
-    private static void checkMovable(Element resource, boolean promoted, Call call) {
+    private static void checkMovable(Element resource, boolean promoted, Invocation call) {
         if (resource.is("bundle")) {
             call.reports().error("cannot move bundle resources");
             return;
@@ -194,7 +194,7 @@ final class ResourceMove {
         }
     }
 
-    private static void checkPromotable(Element resource, boolean promoted, Call call) {
+    private static void checkPromotable(Element resource, boolean promoted, Invocation call) {
         warnOfStonith(resource, call);
         if (promoted && !(ResourceTree.isClone(resource) && ResourceTree.isPromotable(resource))) {
             String clone =
@@ -210,7 +210,7 @@ final class ResourceMove {
         }
     }
 
-    private static String until(String lifetime, Call call, String what) {
+    private static String until(String lifetime, Invocation call, String verb) {
         if (lifetime.isEmpty()) {
             return "";
         }
@@ -230,16 +230,16 @@ final class ResourceMove {
         }
         throw InvalidCommand.because(
                 "cannot %s resource '%s'%nInvalid duration specified: %s%nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations"
-                        .formatted(what, call.word(0), duration));
+                        .formatted(verb, call.arg(0), duration));
     }
 
     private static String role(Target target, CibEdit cib) {
         return target.promoted()
-                ? Roles.forCib("Promoted", Schema.hasRolesOfToday(cib))
+                ? Roles.forCib("Promoted", Schema.hasCurrentRoleNames(cib))
                 : "Started";
     }
 
-    private static void prefer(Target target, Call call) {
+    private static void prefer(Target target, Invocation call) {
         CibEdit cib = call.cib();
         String id = target.id();
         List<String> active = active(target, call);
@@ -262,7 +262,7 @@ final class ResourceMove {
                 call);
     }
 
-    private static List<String> active(Target target, Call call) {
+    private static List<String> active(Target target, Invocation call) {
         return ResourceHistory.activeNodes(
                 call.request().cib(),
                 ResourceTree.primitives(target.resource()),
@@ -270,7 +270,7 @@ final class ResourceMove {
     }
 
     /** Adds the ban constraint and returns the name of the banned node. */
-    private static String ban(Target target, Call call, String what) {
+    private static String ban(Target target, Invocation call, String verb) {
         String node = target.node();
         if (node.isEmpty()) {
             List<String> active = active(target, call);
@@ -282,7 +282,7 @@ final class ResourceMove {
                 throw InvalidCommand.because(
                         "cannot %s resource '%s'%nResource '%s' not moved: active in %d locations.%nTo prevent '%s' from running on a specific location, specify a node."
                                 .formatted(
-                                        what,
+                                        verb,
                                         target.id(),
                                         target.id(),
                                         active.size(),
@@ -313,7 +313,7 @@ final class ResourceMove {
     }
 
     /** Adds a constraint. @param ids the ids of the constraint, its rule, the node expression and the expiry expression */
-    private static void add(Target target, String node, String score, List<String> ids, Call call) {
+    private static void add(Target target, String node, String score, List<String> ids, Invocation call) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", ids.get(0));
         attributes.put("rsc", target.id());
@@ -348,23 +348,23 @@ final class ResourceMove {
                 .withChild(Element.of("date_expression", end));
     }
 
-    static PcsAnswer clear(Call call) {
+    static PcsResult clear(Invocation call) {
         call.options().only("-f", "--expired", PROMOTED, WAIT);
-        Optional<Wait> wait = words(call, "clear", 2);
+        Optional<Wait> wait = checkArgs(call, "clear", 2);
         Optional<Element> resource =
-                new ResourceTree(call.cib()).find(call.word(0), call.reports());
+                new ResourceTree(call.cib()).find(call.arg(0), call.reports());
         boolean promoted = call.options().has(PROMOTED);
         resource.ifPresent(found -> checkPromotable(found, promoted, call));
         call.reports().stopOnErrors();
         String id = resource.orElseThrow().id();
-        String node = call.words().size() > 1 ? call.word(1) : "";
+        String node = call.args().size() > 1 ? call.arg(1) : "";
         if (!node.isEmpty() && !nodes(call).contains(node)) {
             throw InvalidCommand.because(
                     "cannot clear resource '%s'%ncrm_resource: Node '%s' not found%nError performing operation: No such object"
                             .formatted(id, node));
         }
         for (Element constraint : call.cib().section("constraints").children("rsc_location")) {
-            if (isOurs(constraint, id, node) && isMeant(constraint, call)) {
+            if (isCliConstraint(constraint, id, node) && matchesOptions(constraint, call)) {
                 call.cib().remove(constraint.id());
                 call.reports().note("Removing constraint: " + constraint.id());
             }
@@ -372,7 +372,7 @@ final class ResourceMove {
         return Wait.finish(wait, List.of(id), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    private static boolean isOurs(Element constraint, String id, String node) {
+    private static boolean isCliConstraint(Element constraint, String id, String node) {
         if (constraint.id().equals("cli-prefer-" + id)) {
             return node.isEmpty() || node.equals(nodeOf(constraint));
         }
@@ -389,7 +389,7 @@ final class ResourceMove {
                 constraint.childOrEmpty("rule").childOrEmpty("expression").attribute("value", ""));
     }
 
-    private static boolean isMeant(Element constraint, Call call) {
+    private static boolean matchesOptions(Element constraint, Invocation call) {
         boolean promoted = Roles.primary(constraint.attribute("role", "")).equals("Promoted");
         if (call.options().has(PROMOTED) && !promoted) {
             return false;
@@ -407,9 +407,9 @@ final class ResourceMove {
     }
 
     /** {@code relocate clear}. */
-    static PcsAnswer clearRelocation(Call call) {
+    static PcsResult clearRelocation(Invocation call) {
         call.options().only("-f");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         for (Element constraint : call.cib().section("constraints").children("rsc_location")) {
             if (constraint.id().startsWith(RELOCATE)) {
                 call.reports().note("Removing constraint " + constraint.id());

@@ -13,18 +13,18 @@ final class ResourceRuntime {
 
     private ResourceRuntime() {}
 
-    static PcsAnswer status(Call call) {
+    static PcsResult status(Invocation call) {
         return status(call, false);
     }
 
     /** Implements {@code status} for resources or fence devices. @param stonith whether to show fence devices */
-    static PcsAnswer status(Call call, boolean stonith) {
+    static PcsResult status(Invocation call, boolean stonith) {
         call.options().only("-f", "--hide-inactive");
-        call.expectWords(0, 2);
+        call.expectArgs(0, 2);
         String id =
-                call.words().stream().filter(word -> !word.contains("=")).findFirst().orElse("");
-        List<String> options = call.words().stream().filter(word -> !word.equals(id)).toList();
-        Map<String, String> pairs = Words.pairs(options, Set.of("node"));
+                call.args().stream().filter(arg -> !arg.contains("=")).findFirst().orElse("");
+        List<String> options = call.args().stream().filter(arg -> !arg.equals(id)).toList();
+        Map<String, String> pairs = PcsArguments.pairs(options, Set.of("node"));
         String node = pairs.getOrDefault("node", "");
         if (pairs.containsKey("node") && node.isEmpty()) {
             throw InvalidCommand.because("missing value of 'node' option");
@@ -37,30 +37,30 @@ final class ResourceRuntime {
                         id, node, call.options().has("--hide-inactive"), stonith));
     }
 
-    private static boolean isResourceOrTag(String id, Call call) {
+    private static boolean isResourceOrTag(String id, Invocation call) {
         return new ResourceTree(call.cib()).find(id).isPresent()
                 || call.cib().find(id, Set.of("tag")).isPresent();
     }
 
     /** Implements the pcs 0.9 command {@code show}. */
-    static PcsAnswer show(Call call) {
-        Options options = call.options();
+    static PcsResult show(Invocation call) {
+        PcsOptions options = call.options();
         options.only("-f", "--full", "--groups", "--hide-inactive");
         String replacement =
                 options.has("--groups")
                         ? "pcs resource group list"
-                        : options.has("--full") || !call.words().isEmpty()
+                        : options.has("--full") || !call.args().isEmpty()
                                 ? "pcs resource config"
                                 : "pcs resource status";
         call.reports().deprecation("This command has been replaced with '" + replacement + "'.");
         Map<String, String> rest = new TreeMap<>(options.values());
         rest.remove("--full");
         rest.remove("--groups");
-        Call changed =
-                new Call(
+        Invocation changed =
+                new Invocation(
                         call.request(),
-                        call.words(),
-                        new Options(rest),
+                        call.args(),
+                        new PcsOptions(rest),
                         call.reports(),
                         call.cib());
         return switch (replacement) {
@@ -70,14 +70,14 @@ final class ResourceRuntime {
         };
     }
 
-    static PcsAnswer restart(Call call) {
+    static PcsResult restart(Invocation call) {
         call.options().only("--wait");
-        if (call.words().isEmpty()) {
+        if (call.args().isEmpty()) {
             throw InvalidCommand.because("You must specify a resource to restart");
         }
-        call.expectWords(1, 2);
+        call.expectArgs(1, 2);
         warnOfStonith(call);
-        String id = call.word(0);
+        String id = call.arg(0);
         ResourceTree tree = new ResourceTree(call.cib());
         Element resource =
                 tree.find(id)
@@ -97,7 +97,7 @@ final class ResourceRuntime {
                                     + " clone or bundle name)");
         }
         Element restarted = outer.orElse(resource);
-        String node = call.words().size() > 1 ? call.word(1) : "";
+        String node = call.args().size() > 1 ? call.arg(1) : "";
         if (!node.isEmpty() && !ResourceTree.isClone(restarted) && !restarted.is("bundle")) {
             throw InvalidCommand.because(
                     "can only restart on a specific node for a clone or bundle resource");
@@ -106,24 +106,24 @@ final class ResourceRuntime {
                 new RuntimeRequest.RestartResource(restarted.id(), node, seconds(call)));
     }
 
-    private static long seconds(Call call) {
-        Optional<String> given = call.options().value("--wait");
-        if (given.isEmpty()) {
+    private static long seconds(Invocation call) {
+        Optional<String> value = call.options().value("--wait");
+        if (value.isEmpty()) {
             return 0;
         }
-        if (given.get().isEmpty()) {
+        if (value.get().isEmpty()) {
             throw InvalidCommand.because("You must specify the number of seconds to wait");
         }
-        OptionalLong seconds = Interval.seconds(given.get());
+        OptionalLong seconds = Interval.seconds(value.get());
         return seconds.orElseThrow(
                 () ->
                         InvalidCommand.because(
-                                "'" + given.get() + "' is not a valid number of seconds to wait"));
+                                "'" + value.get() + "' is not a valid number of seconds to wait"));
     }
 
-    private static void warnOfStonith(Call call) {
-        if (!call.words().isEmpty()
-                && new ResourceTree(call.cib()).isAnyStonith(List.of(call.word(0)))) {
+    private static void warnOfStonith(Invocation call) {
+        if (!call.args().isEmpty()
+                && new ResourceTree(call.cib()).isAnyStonith(List.of(call.arg(0)))) {
             call.reports().deprecation(StonithMismatch.of("stonith resources"));
         }
     }
@@ -133,15 +133,15 @@ final class ResourceRuntime {
         return call -> debug(call, action);
     }
 
-    private static PcsAnswer debug(Call call, String action) {
+    private static PcsResult debug(Invocation call, String action) {
         String command = "debug-" + action;
         call.options().only("--force", "--full");
-        if (call.words().isEmpty()) {
+        if (call.args().isEmpty()) {
             throw InvalidCommand.because("You must specify a resource to " + command);
         }
-        call.expectWords(1, 1);
+        call.expectArgs(1, 1);
         warnOfStonith(call);
-        String id = call.word(0);
+        String id = call.arg(0);
         Element resource =
                 new ResourceTree(call.cib())
                         .find(id)
@@ -178,7 +178,7 @@ final class ResourceRuntime {
                         id, action, call.options().has("--full"), call.options().force()));
     }
 
-    static PcsAnswer relocate(Call call, boolean dry) {
+    static PcsResult relocate(Invocation call, boolean dry) {
         if (dry) {
             call.options().only("-f");
         } else {
@@ -186,15 +186,15 @@ final class ResourceRuntime {
         }
         warnOfStonith(call);
         ResourceTree tree = new ResourceTree(call.cib());
-        List<String> missing = call.words().stream().filter(id -> tree.find(id).isEmpty()).toList();
+        List<String> missing = call.args().stream().filter(id -> tree.find(id).isEmpty()).toList();
         missing.forEach(id -> call.reports().error("unable to find a resource/clone/group: " + id));
         call.reports().stopOnErrorsQuietly();
-        return call.delegated(new RuntimeRequest.Relocate(call.words(), dry));
+        return call.delegated(new RuntimeRequest.Relocate(call.args(), dry));
     }
 
-    static PcsAnswer showRelocation(Call call) {
+    static PcsResult showRelocation(Invocation call) {
         call.options().only();
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         return call.delegated(new RuntimeRequest.ShowRelocation());
     }
 }

@@ -18,7 +18,7 @@ final class ResourceSwitch {
 
     private ResourceSwitch() {}
 
-    static PcsAnswer enable(Call call) {
+    static PcsResult enable(Invocation call) {
         call.options().only("--wait", "-f");
         List<String> ids = ids(call, "enable");
         StonithMismatch.warn(ids, "enable", call);
@@ -49,10 +49,10 @@ final class ResourceSwitch {
         return all;
     }
 
-    static PcsAnswer disable(Call call) {
+    static PcsResult disable(Invocation call) {
         List<String> ids = ids(call, "disable");
         StonithMismatch.warn(ids, "disable", call);
-        Options options = call.options();
+        PcsOptions options = call.options();
         options.only("-f", "--brief", "--safe", "--simulate", "--no-strict", "--wait");
         options.atMostOne("-f", "--simulate", "--wait");
         options.without("--simulate", "-f", "--safe", "--wait");
@@ -67,13 +67,13 @@ final class ResourceSwitch {
         return disable(ids, simulated || safe, call);
     }
 
-    private static PcsAnswer disable(List<String> ids, boolean checked, Call call) {
+    private static PcsResult disable(List<String> ids, boolean checked, Invocation call) {
         boolean simulated = call.options().has("--simulate");
         Optional<Wait> wait = Wait.of(call);
         List<Element> resources = new ResourceTree(call.cib()).expand(ids, call.reports());
         set(resources, TARGET_ROLE, "Stopped", call);
         List<String> stopped = resources.stream().map(Element::id).toList();
-        PcsAnswer plain = Wait.finish(wait, stopped, RuntimeRequest.Expectation.STOPPED, call);
+        PcsResult plain = Wait.finish(wait, stopped, RuntimeRequest.Expectation.STOPPED, call);
         if (!checked) {
             return plain;
         }
@@ -91,8 +91,8 @@ final class ResourceSwitch {
                         wait.map(Wait::timeoutSeconds)));
     }
 
-    static PcsAnswer safeDisable(Call call) {
-        Options options = call.options();
+    static PcsResult safeDisable(Invocation call) {
+        PcsOptions options = call.options();
         options.only("--brief", "--force", "--no-strict", "--simulate", "--wait");
         options.without("--force", "--no-strict", "--simulate");
         Map<String, String> changed = new TreeMap<>(options.values());
@@ -105,29 +105,29 @@ final class ResourceSwitch {
             changed.put("--safe", "");
         }
         return disable(
-                new Call(
+                new Invocation(
                         call.request(),
-                        call.words(),
-                        new Options(changed),
+                        call.args(),
+                        new PcsOptions(changed),
                         call.reports(),
                         call.cib()));
     }
 
-    private static List<String> ids(Call call, String what) {
-        if (call.words().isEmpty()) {
-            String noun = call.isOfStonith() ? "stonith resource(s)" : "resource(s)";
-            throw InvalidCommand.because("You must specify " + noun + " to " + what);
+    private static List<String> ids(Invocation call, String verb) {
+        if (call.args().isEmpty()) {
+            String noun = call.isStonithCommand() ? "stonith resource(s)" : "resource(s)";
+            throw InvalidCommand.because("You must specify " + noun + " to " + verb);
         }
-        return call.words();
+        return call.args();
     }
 
-    private static void warnOfStonith(Call call) {
-        if (new ResourceTree(call.cib()).isAnyStonith(call.words())) {
+    private static void warnOfStonith(Invocation call) {
+        if (new ResourceTree(call.cib()).isAnyStonith(call.args())) {
             call.reports().deprecation(StonithMismatch.of("stonith resources"));
         }
     }
 
-    private static void set(Iterable<Element> resources, String name, String value, Call call) {
+    private static void set(Iterable<Element> resources, String name, String value, Invocation call) {
         ResourceTree tree = new ResourceTree(call.cib());
         List<String> ids = new ArrayList<>();
         for (Element resource : resources) {
@@ -146,7 +146,7 @@ final class ResourceSwitch {
         }
     }
 
-    static PcsAnswer manage(Call call) {
+    static PcsResult manage(Invocation call) {
         call.options().only("-f", "--monitor");
         List<String> ids = ids(call, "manage");
         warnOfStonith(call);
@@ -190,7 +190,7 @@ final class ResourceSwitch {
         return all;
     }
 
-    static PcsAnswer unmanage(Call call) {
+    static PcsResult unmanage(Invocation call) {
         call.options().only("-f", "--monitor");
         List<String> ids = ids(call, "unmanage");
         warnOfStonith(call);

@@ -40,12 +40,12 @@ final class ResourceTree {
     Optional<Element> find(String id, Set<String> kinds, Reports reports) {
         Optional<Element> found = cib.find(id, kinds);
         if (found.isEmpty()) {
-            reports.error(absence(id, kinds));
+            reports.error(notFoundMessage(id, kinds));
         }
         return found;
     }
 
-    private String absence(String id, Set<String> kinds) {
+    private String notFoundMessage(String id, Set<String> kinds) {
         Optional<Element> other = cib.find(id);
         String names = names(kinds);
         return other.isPresent()

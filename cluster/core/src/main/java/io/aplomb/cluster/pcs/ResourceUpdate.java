@@ -18,50 +18,50 @@ final class ResourceUpdate {
 
     private ResourceUpdate() {}
 
-    static PcsAnswer update(Call call) {
-        String id = call.word(0);
+    static PcsResult update(Invocation call) {
+        String id = call.arg(0);
         StonithMismatch.warn(List.of(id), "update", call);
         call.options().only("-f", "--wait", "--force", "--agent-validation");
-        call.expectWords(2, Integer.MAX_VALUE);
+        call.expectArgs(2, Integer.MAX_VALUE);
         Optional<Wait> wait = Wait.of(call);
         CibEdit cib = call.cib();
         Optional<Element> primitive = cib.find(id, Set.of("primitive"));
         if (primitive.isPresent()) {
-            update(primitive.get(), parse(call.from(1).words()), call);
+            update(primitive.get(), parse(call.from(1).args()), call);
         } else {
             updateClone(id, call);
         }
         return Wait.finish(wait, List.of(id), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    private static Parts parse(List<String> words) {
+    private static Parts parse(List<String> args) {
         List<String> parameters = new ArrayList<>();
         List<List<String>> operations = new ArrayList<>();
         List<String> meta = new ArrayList<>();
         String keyword = "";
-        for (String word : words) {
-            if (word.equals("op")) {
-                keyword = word;
+        for (String arg : args) {
+            if (arg.equals("op")) {
+                keyword = arg;
                 operations.add(new ArrayList<>());
-            } else if (word.equals("meta")) {
-                keyword = word;
+            } else if (arg.equals("meta")) {
+                keyword = arg;
             } else if (keyword.equals("op")) {
-                if (!word.contains("=") && !operations.getLast().isEmpty()) {
+                if (!arg.contains("=") && !operations.getLast().isEmpty()) {
                     operations.add(new ArrayList<>());
                 }
-                operations.getLast().add(word);
+                operations.getLast().add(arg);
             } else if (keyword.equals("meta")) {
-                if (word.contains("=")) {
-                    meta.add(word);
+                if (arg.contains("=")) {
+                    meta.add(arg);
                 }
             } else {
-                parameters.add(word);
+                parameters.add(arg);
             }
         }
         return new Parts(parameters, operations, meta);
     }
 
-    private static void update(Element primitive, Parts parts, Call call) {
+    private static void update(Element primitive, Parts parts, Invocation call) {
         String id = primitive.id();
         CibEdit cib = call.cib();
         AgentName name = AgentName.of(primitive);
@@ -72,11 +72,11 @@ final class ResourceUpdate {
                             .checkChanged(
                                     parameters, Pairs.first(primitive, Pairs.INSTANCE), cib, id);
             case AgentCatalog.Absent absent ->
-                    call.reports().forceable(ResourceAgents.absence(name, absent));
+                    call.reports().forceable(ResourceAgents.notInstalledMessage(name, absent));
         }
         call.reports().stopOnErrorsQuietly();
         cib.change(id, found -> Pairs.append(found, Pairs.INSTANCE, parameters, cib));
-        Map<String, String> meta = Words.pairs(parts.meta());
+        Map<String, String> meta = PcsArguments.pairs(parts.meta());
         String node = Pairs.value(primitive, Pairs.META, GuestNodes.NAME).orElse(null);
         if (!Objects.equals(node, meta.get(GuestNodes.NAME))) {
             GuestNodes.checkMeta(meta, true, call);
@@ -84,7 +84,7 @@ final class ResourceUpdate {
         }
         cib.change(id, found -> Pairs.append(found, Pairs.META, meta, cib));
         cib.change(id, ResourceUpdate::withOperations);
-        parts.operations().forEach(words -> updateOperation(id, words, call));
+        parts.operations().forEach(args -> updateOperation(id, args, call));
     }
 
     private static Element withOperations(Element primitive) {
@@ -94,22 +94,22 @@ final class ResourceUpdate {
     }
 
     /** Replaces the first operation with the same name and role. */
-    private static void updateOperation(String resource, List<String> words, Call call) {
-        if (words.isEmpty()) {
+    private static void updateOperation(String resource, List<String> args, Invocation call) {
+        if (args.isEmpty()) {
             return;
         }
-        if (words.getFirst().contains("=")) {
+        if (args.getFirst().contains("=")) {
             throw InvalidCommand.because(
-                    words.getFirst() + " does not appear to be a valid operation action");
+                    args.getFirst() + " does not appear to be a valid operation action");
         }
-        if (words.size() < 2) {
+        if (args.size() < 2) {
             return;
         }
         CibEdit cib = call.cib();
-        String given =
-                OperationCommands.options(words.subList(1, words.size())).getOrDefault("role", "");
-        boolean today = Schema.hasRolesOfToday(cib);
-        String role = Roles.forCib(given, today);
+        String requestedRole =
+                OperationCommands.options(args.subList(1, args.size())).getOrDefault("role", "");
+        boolean currentRoleNames = Schema.hasCurrentRoleNames(cib);
+        String role = Roles.forCib(requestedRole, currentRoleNames);
         Element primitive = cib.find(resource).orElseThrow();
         String replaced = "";
         String before = "";
@@ -118,25 +118,25 @@ final class ResourceUpdate {
                 before = operation.id();
                 break;
             }
-            if (words.getFirst().equals(operation.attribute("name"))
-                    && Roles.forCib(operation.attribute("role", ""), today).equals(role)) {
+            if (args.getFirst().equals(operation.attribute("name"))
+                    && Roles.forCib(operation.attribute("role", ""), currentRoleNames).equals(role)) {
                 replaced = operation.id();
             }
         }
         if (!replaced.isEmpty()) {
             cib.remove(replaced);
         }
-        OperationCommands.add(resource, words, before, false, call);
+        OperationCommands.add(resource, args, before, false, call);
     }
 
-    private static void updateClone(String id, Call call) {
+    private static void updateClone(String id, Invocation call) {
         CibEdit cib = call.cib();
         if (cib.find(id, ResourceTree.CLONES).isEmpty()) {
             throw InvalidCommand.because("Unable to find resource: " + id);
         }
         modernise(id, cib);
         Element clone = cib.find(id).orElseThrow();
-        Map<String, String> meta = CloneCommands.options(call.from(1).words());
+        Map<String, String> meta = CloneCommands.options(call.from(1).args());
         CloneCommands.checkOptions(ResourceTree.inner(clone).getFirst(), meta, call);
         cib.change(id, found -> Pairs.append(found, Pairs.META, new TreeMap<>(meta), cib));
     }
@@ -144,16 +144,16 @@ final class ResourceUpdate {
     /** Converts a legacy {@code master} element to a clone before it is changed. */
     private static void modernise(String id, CibEdit cib) {
         cib.find(id, Set.of("master"))
-                .ifPresent(master -> cib.change(id, found -> References.asClone(found, cib)));
+                .ifPresent(master -> cib.change(id, found -> ResourceReferences.asClone(found, cib)));
     }
 
-    static PcsAnswer meta(Call call) {
-        String id = call.word(0);
+    static PcsResult meta(Invocation call) {
+        String id = call.arg(0);
         StonithMismatch.warn(List.of(id), "meta", call);
         call.options().only("--force", "--wait", "-f");
-        call.expectWords(2, Integer.MAX_VALUE);
-        List<String> words = call.from(1).words();
-        GuestNodes.checkMeta(Words.pairs(words), true, call);
+        call.expectArgs(2, Integer.MAX_VALUE);
+        List<String> args = call.from(1).args();
+        GuestNodes.checkMeta(PcsArguments.pairs(args), true, call);
         call.reports().stopOnErrors();
         CibEdit cib = call.cib();
         modernise(id, cib);
@@ -164,7 +164,7 @@ final class ResourceUpdate {
                                         InvalidCommand.because(
                                                 "unable to find a resource/clone/group: " + id));
         Optional<Wait> wait = Wait.of(call);
-        Map<String, String> meta = OperationCommands.options(words);
+        Map<String, String> meta = OperationCommands.options(args);
         if (ResourceTree.isClone(resource)) {
             CloneCommands.checkOptions(ResourceTree.inner(resource).getFirst(), meta, call);
         }

@@ -29,10 +29,10 @@ final class Roles {
         };
     }
 
-    /** Returns the name to store in a CIB. @param today whether its schema is 3.7 or later */
-    static String forCib(String role, boolean today) {
+    /** Returns the name to store in a CIB. @param currentRoleNames whether its schema is 3.7 or later */
+    static String forCib(String role, boolean currentRoleNames) {
         String primary = primary(role);
-        if (today) {
+        if (currentRoleNames) {
             return primary;
         }
         return switch (primary) {

@@ -41,17 +41,17 @@ final class RuleDateParts {
 
     private RuleDateParts() {}
 
-    private record Limits(int least, int most) {
-        boolean hold(String number) {
+    private record Limits(int min, int max) {
+        boolean contains(String number) {
             return number.length() <= 9
-                    && Integer.parseInt(number) >= least
-                    && Integer.parseInt(number) <= most;
+                    && Integer.parseInt(number) >= min
+                    && Integer.parseInt(number) <= max;
         }
     }
 
     /** Returns whether a token names a date field, whatever its value. */
-    static boolean accepts(String word) {
-        return NAMES.stream().anyMatch(name -> word.equals(name) || word.startsWith(name + "="));
+    static boolean accepts(String token) {
+        return NAMES.stream().anyMatch(name -> token.equals(name) || token.startsWith(name + "="));
     }
 
     /** Parses the fields. @param keyword {@code date-spec} or {@code duration} @throws RuleSyntaxException if a field is invalid */
@@ -82,11 +82,11 @@ final class RuleDateParts {
     }
 
     private static void check(String name, String value, String keyword) {
-        boolean sound =
+        boolean valid =
                 keyword.equals(RuleTerm.DURATION)
                         ? NUMBER.matcher(value).matches()
                         : isRange(name, value);
-        if (!sound) {
+        if (!valid) {
             throw new RuleSyntaxException(
                     "invalid " + name + " '" + value + "' in '" + keyword + "'");
         }
@@ -98,7 +98,7 @@ final class RuleDateParts {
             return false;
         }
         Limits limits = LIMITS.get(name);
-        if (limits != null && !limits.hold(range.group(1))) {
+        if (limits != null && !limits.contains(range.group(1))) {
             return false;
         }
         String until = range.group(2);

@@ -26,7 +26,7 @@ final class RuleDates {
                             + "(?:[T ](?<time>\\d\\d(?::?\\d\\d(?::?\\d\\d(?:\\.\\d+)?)?)?)"
                             + " ?(?<offset>Z|[+-]\\d\\d(?::?\\d\\d)?)?)?");
 
-    private static final Pattern ENDLESS_DAY = Pattern.compile("24(:?00)*");
+    private static final Pattern END_OF_DAY = Pattern.compile("24(:?00)*");
 
     private static final List<DateTimeFormatter> DATES =
             List.of(
@@ -48,13 +48,13 @@ final class RuleDates {
     private RuleDates() {}
 
     /** Returns whether the text is a valid date. */
-    static boolean isDate(String word) {
-        return parse(word).isPresent();
+    static boolean isDate(String token) {
+        return parse(token).isPresent();
     }
 
     /** Parses a date into UTC; empty if it is invalid. */
-    static Optional<LocalDateTime> parse(String word) {
-        Matcher shape = SHAPE.matcher(word);
+    static Optional<LocalDateTime> parse(String token) {
+        Matcher shape = SHAPE.matcher(token);
         if (!shape.matches()) {
             return Optional.empty();
         }
@@ -63,16 +63,16 @@ final class RuleDates {
         if (date.isEmpty() || time == null) {
             return date.map(LocalDate::atStartOfDay);
         }
-        boolean nextDay = ENDLESS_DAY.matcher(time).matches();
+        boolean nextDay = END_OF_DAY.matcher(time).matches();
         try {
             LocalDateTime local = date.get().atTime(nextDay ? LocalTime.MIN : time(time));
             String offset = shape.group("offset");
-            LocalDateTime moment =
+            LocalDateTime utc =
                     offset == null
                             ? local
                             : local.minusSeconds(ZoneOffset.of(offset).getTotalSeconds());
-            return Optional.of(nextDay ? moment.plusDays(1) : moment);
-        } catch (DateTimeException none) {
+            return Optional.of(nextDay ? utc.plusDays(1) : utc);
+        } catch (DateTimeException invalid) {
             return Optional.empty();
         }
     }
@@ -92,7 +92,7 @@ final class RuleDates {
     private static Optional<LocalDate> resolved(String text, DateTimeFormatter form) {
         try {
             return Optional.of(LocalDate.parse(text, form));
-        } catch (DateTimeException none) {
+        } catch (DateTimeException invalid) {
             return Optional.empty();
         }
     }

@@ -10,18 +10,18 @@ import java.util.function.UnaryOperator;
 /** Converts rule syntax trees to CIB elements. */
 final class RuleElements {
 
-    private final UnaryOperator<String> free;
-    private final boolean knowsInteger;
+    private final UnaryOperator<String> idAllocator;
+    private final boolean hasIntegerType;
 
-    /** Creates a converter. @param free reserves and returns an unused id based on the proposed one @param knowsInteger whether the schema is 3.5 or later and so has the type {@code integer} */
-    RuleElements(UnaryOperator<String> free, boolean knowsInteger) {
-        this.free = free;
-        this.knowsInteger = knowsInteger;
+    /** Creates a converter. @param idAllocator reserves and returns an unused id based on the proposed one @param hasIntegerType whether the schema is 3.5 or later and so has the type {@code integer} */
+    RuleElements(UnaryOperator<String> idAllocator, boolean hasIntegerType) {
+        this.idAllocator = idAllocator;
+        this.hasIntegerType = hasIntegerType;
     }
 
     /** Converts a rule. @param id the proposed id @throws RuleSyntaxException if a date is invalid */
     Element rule(RuleTerm term, String id) {
-        String taken = free.apply(id);
+        String taken = idAllocator.apply(id);
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", taken);
         List<Element> children = new ArrayList<>();
@@ -58,15 +58,15 @@ final class RuleElements {
         boolean date =
                 term.operands().size() > 1
                         && List.of("gt", "lt", "in_range").contains(term.symbol())
-                        && term.operands().get(0).word().equals("date")
+                        && term.operands().get(0).text().equals("date")
                         && term.operands().get(1).isLiteral();
         return date ? date(term, ruleId) : expression(term, ruleId);
     }
 
     private Element dateSpec(RuleTerm term, String ruleId) {
-        String id = free.apply(ruleId + "-expr");
+        String id = idAllocator.apply(ruleId + "-expr");
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("id", free.apply(id + "-datespec"));
+        parts.put("id", idAllocator.apply(id + "-datespec"));
         parts.putAll(term.dateParts());
         return Element.of("date_expression", Map.of("id", id))
                 .with("operation", "date_spec")
@@ -74,11 +74,11 @@ final class RuleElements {
     }
 
     private Element date(RuleTerm term, String ruleId) {
-        String from = term.operands().get(1).word();
+        String from = term.operands().get(1).text();
         if (!RuleDates.isDate(from)) {
             throw new RuleSyntaxException("'" + from + "' is not an ISO 8601 date");
         }
-        String id = free.apply(ruleId + "-expr");
+        String id = idAllocator.apply(ruleId + "-expr");
         Element date =
                 Element.of("date_expression", Map.of("id", id)).with("operation", term.symbol());
         if (!term.is("in_range")) {
@@ -87,29 +87,29 @@ final class RuleElements {
         RuleTerm to = term.operands().get(2);
         Element range = date.with("start", from);
         if (!to.is(RuleTerm.DURATION)) {
-            return range.with("end", to.word());
+            return range.with("end", to.text());
         }
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("id", free.apply(id + "-duration"));
+        parts.put("id", idAllocator.apply(id + "-duration"));
         parts.putAll(to.dateParts());
         return range.withChild(Element.of("duration", parts));
     }
 
     private Element expression(RuleTerm term, String ruleId) {
         Element expression =
-                Element.of("expression", Map.of("id", free.apply(ruleId + "-expr")))
+                Element.of("expression", Map.of("id", idAllocator.apply(ruleId + "-expr")))
                         .with("operation", term.symbol())
-                        .with("attribute", term.operands().get(0).word());
+                        .with("attribute", term.operands().get(0).text());
         if (term.operands().size() < 2) {
             return expression;
         }
         RuleTerm value = term.operands().get(1);
         if (value.isLiteral()) {
-            return expression.with("value", value.word());
+            return expression.with("value", value.text());
         }
-        boolean renamed = value.is("integer") && !knowsInteger;
+        boolean renamed = value.is("integer") && !hasIntegerType;
         return expression
                 .with("type", renamed ? "number" : value.symbol())
-                .with("value", value.operands().get(0).word());
+                .with("value", value.operands().get(0).text());
     }
 }

@@ -9,20 +9,20 @@ import java.util.Map;
 record RuleOptions(Map<String, String> values, List<String> expression) {
 
     /** Splits off the leading options. */
-    static RuleOptions parse(List<String> words, List<String> moreNames) {
+    static RuleOptions parse(List<String> args, List<String> moreNames) {
         List<String> names = new ArrayList<>(List.of("id", "role", "score", "score-attribute"));
         names.addAll(moreNames);
         Map<String, String> values = new LinkedHashMap<>();
         int next = 0;
-        for (; next < words.size(); next++) {
-            String word = words.get(next);
-            int equals = word.indexOf('=');
-            if (equals < 0 || !names.contains(word.substring(0, equals))) {
+        for (; next < args.size(); next++) {
+            String arg = args.get(next);
+            int equals = arg.indexOf('=');
+            if (equals < 0 || !names.contains(arg.substring(0, equals))) {
                 break;
             }
-            values.put(word.substring(0, equals), word.substring(equals + 1));
+            values.put(arg.substring(0, equals), arg.substring(equals + 1));
         }
-        return new RuleOptions(values, words.subList(next, words.size()));
+        return new RuleOptions(values, args.subList(next, args.size()));
     }
 
     /** Returns an option's value, or the empty string if it is absent. */

@@ -30,12 +30,12 @@ final class RuleParser {
                             Pattern.compile("[-+]?(\\d+|\\d*\\.\\d+|\\d+\\.\\d*)([eE][+-]?\\d+)?"),
                     "version", Pattern.compile("\\d+(\\.\\d+)*"));
 
-    private record Token(String symbol, String word) {
+    private record Token(String symbol, String text) {
         String label() {
             if (symbol.equals(END)) {
                 return "end";
             }
-            return symbol.equals(RuleTerm.LITERAL) ? word : symbol;
+            return symbol.equals(RuleTerm.LITERAL) ? text : symbol;
         }
     }
 
@@ -47,8 +47,8 @@ final class RuleParser {
     }
 
     /** Parses a rule. @throws RuleSyntaxException if the arguments are not a valid rule */
-    static RuleTerm parse(List<String> words) {
-        RuleParser parser = new RuleParser(tokens(joinDates(separateParentheses(words))));
+    static RuleTerm parse(List<String> args) {
+        RuleParser parser = new RuleParser(tokens(joinDates(separateParentheses(args))));
         RuleTerm rule = parser.expression(0);
         if (!parser.current().symbol().equals(END)) {
             throw new RuleSyntaxException("unexpected '" + parser.current().label() + "'");
@@ -62,16 +62,16 @@ final class RuleParser {
         return rule;
     }
 
-    private static List<String> separateParentheses(List<String> words) {
+    private static List<String> separateParentheses(List<String> args) {
         List<String> separated = new ArrayList<>();
-        for (String word : words) {
-            if (!word.contains(OPEN) && !word.contains(CLOSE)) {
-                separated.add(word);
+        for (String text : args) {
+            if (!text.contains(OPEN) && !text.contains(CLOSE)) {
+                separated.add(text);
                 continue;
             }
             StringBuilder part = new StringBuilder();
-            for (int i = 0; i < word.length(); i++) {
-                char c = word.charAt(i);
+            for (int i = 0; i < text.length(); i++) {
+                char c = text.charAt(i);
                 if (c != '(' && c != ')') {
                     part.append(c);
                     continue;
@@ -90,36 +90,36 @@ final class RuleParser {
     }
 
     /** Joins the fields that follow {@code date-spec} or {@code duration} into one token. */
-    private static List<String> joinDates(List<String> words) {
+    private static List<String> joinDates(List<String> args) {
         List<String> joined = new ArrayList<>();
-        for (int i = 0; i < words.size(); i++) {
-            joined.add(words.get(i));
-            if (!DATES.contains(words.get(i))) {
+        for (int i = 0; i < args.size(); i++) {
+            joined.add(args.get(i));
+            if (!DATES.contains(args.get(i))) {
                 continue;
             }
             int end = i + 1;
-            while (end < words.size() && RuleDateParts.accepts(words.get(end))) {
+            while (end < args.size() && RuleDateParts.accepts(args.get(end))) {
                 end++;
             }
             if (end > i + 1) {
-                joined.add(String.join(" ", words.subList(i + 1, end)));
+                joined.add(String.join(" ", args.subList(i + 1, end)));
             }
-            if (end < words.size()) {
+            if (end < args.size()) {
                 // pcs copies the token after the fields without inspecting it.
-                joined.add(words.get(end));
+                joined.add(args.get(end));
             }
             i = end;
         }
         return joined;
     }
 
-    private static List<Token> tokens(List<String> words) {
+    private static List<Token> tokens(List<String> args) {
         List<Token> tokens = new ArrayList<>();
         boolean afterType = false;
-        for (String word : words) {
-            boolean symbol = !afterType && isSymbol(word);
-            tokens.add(symbol ? new Token(word, "") : new Token(RuleTerm.LITERAL, word));
-            afterType = symbol && isType(word);
+        for (String text : args) {
+            boolean symbol = !afterType && isSymbol(text);
+            tokens.add(symbol ? new Token(text, "") : new Token(RuleTerm.LITERAL, text));
+            afterType = symbol && isType(text);
         }
         tokens.add(new Token(END, ""));
         return tokens;
@@ -129,11 +129,11 @@ final class RuleParser {
         return TYPES.contains(symbol) || DATES.contains(symbol);
     }
 
-    private static boolean isSymbol(String word) {
-        return bindingPower(word) > 0
-                || word.equals(OPEN)
-                || word.equals(CLOSE)
-                || word.equals(RANGE_END);
+    private static boolean isSymbol(String text) {
+        return bindingPower(text) > 0
+                || text.equals(OPEN)
+                || text.equals(CLOSE)
+                || text.equals(RANGE_END);
     }
 
     private static int bindingPower(String symbol) {
@@ -174,17 +174,17 @@ final class RuleParser {
     }
 
     private RuleTerm expression(int rightPower) {
-        RuleTerm left = atBegin(advance());
+        RuleTerm left = parsePrefix(advance());
         while (rightPower < bindingPower(current().symbol())) {
-            left = after(left, advance());
+            left = parseInfix(left, advance());
         }
         return left;
     }
 
-    private RuleTerm atBegin(Token token) {
+    private RuleTerm parsePrefix(Token token) {
         String symbol = token.symbol();
         if (symbol.equals(RuleTerm.LITERAL)) {
-            return RuleTerm.literal(token.word());
+            return RuleTerm.literal(token.text());
         }
         if (symbol.equals(OPEN)) {
             RuleTerm inner = expression(0);
@@ -207,14 +207,14 @@ final class RuleParser {
     }
 
     private static RuleTerm typed(String symbol, RuleTerm value) {
-        Pattern sound = TYPE_VALUES.get(symbol);
-        if (sound != null && !sound.matcher(value.word()).matches()) {
+        Pattern format = TYPE_VALUES.get(symbol);
+        if (format != null && !format.matcher(value.text()).matches()) {
             throw new RuleSyntaxException("invalid " + symbol + " value '" + value.label() + "'");
         }
         return RuleTerm.operator(symbol, List.of(value));
     }
 
-    private RuleTerm after(RuleTerm left, Token token) {
+    private RuleTerm parseInfix(RuleTerm left, Token token) {
         String symbol = token.symbol();
         if (symbol.equals(RANGE)) {
             return range(left);
@@ -235,7 +235,7 @@ final class RuleParser {
     }
 
     private RuleTerm range(RuleTerm left) {
-        require(left.isLiteral() && left.word().equals("date"), left, "before", RANGE);
+        require(left.isLiteral() && left.text().equals("date"), left, "before", RANGE);
         RuleTerm from = expression(bindingPower(RANGE));
         require(from.isLiteral(), from, "after", RANGE);
         expect(RANGE_END);
@@ -246,9 +246,9 @@ final class RuleParser {
                 "after",
                 RANGE + " ... " + RANGE_END);
         for (RuleTerm date : List.of(from, to)) {
-            if (date.isLiteral() && !RuleDates.isDate(date.word())) {
+            if (date.isLiteral() && !RuleDates.isDate(date.text())) {
                 throw new RuleSyntaxException(
-                        "invalid date '" + date.word() + "' in 'in_range ... to'");
+                        "invalid date '" + date.text() + "' in 'in_range ... to'");
             }
         }
         return RuleTerm.operator(RANGE, List.of(left, from, to));

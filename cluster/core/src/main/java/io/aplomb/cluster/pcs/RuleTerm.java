@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A node in the syntax tree of a location rule. @param symbol the operator or type, or {@link #LITERAL} @param word the text of a literal; otherwise empty @param operands the operator's operands @param dateParts the fields of a date specification or duration, in input order, such as {@code hours} to {@code 8-17} */
+/** A node in the syntax tree of a location rule. @param symbol the operator or type, or {@link #LITERAL} @param text the text of a literal; otherwise empty @param operands the operator's operands @param dateParts the fields of a date specification or duration, in input order, such as {@code hours} to {@code 8-17} */
 record RuleTerm(
-        String symbol, String word, List<RuleTerm> operands, Map<String, String> dateParts) {
+        String symbol, String text, List<RuleTerm> operands, Map<String, String> dateParts) {
 
     static final String LITERAL = "";
     static final String DATE_SPEC = "date-spec";
@@ -16,8 +16,8 @@ record RuleTerm(
         operands = List.copyOf(operands);
     }
 
-    static RuleTerm literal(String word) {
-        return new RuleTerm(LITERAL, word, List.of(), Map.of());
+    static RuleTerm literal(String text) {
+        return new RuleTerm(LITERAL, text, List.of(), Map.of());
     }
 
     static RuleTerm operator(String symbol, List<RuleTerm> operands) {
@@ -38,7 +38,7 @@ record RuleTerm(
 
     /** Returns the text used for this term in messages. */
     String label() {
-        return isLiteral() ? word : symbol;
+        return isLiteral() ? text : symbol;
     }
 
     /** Returns the date fields sorted by name. */

@@ -65,18 +65,18 @@ final class RuleText {
     }
 
     private static String expression(Element expression, boolean ids) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         String value = expression.attribute("value");
         if (value == null) {
-            words.add(expression.attribute("operation", ""));
-            words.add(expression.attribute("attribute", ""));
+            tokens.add(expression.attribute("operation", ""));
+            tokens.add(expression.attribute("attribute", ""));
         } else {
-            words.add(expression.attribute("attribute", ""));
-            words.add(expression.attribute("operation", ""));
-            Optional.ofNullable(expression.attribute("type")).ifPresent(words::add);
-            words.add(value);
+            tokens.add(expression.attribute("attribute", ""));
+            tokens.add(expression.attribute("operation", ""));
+            Optional.ofNullable(expression.attribute("type")).ifPresent(tokens::add);
+            tokens.add(value);
         }
-        return String.join(" ", words) + id(expression, ids);
+        return String.join(" ", tokens) + id(expression, ids);
     }
 
     private static String normalizedExpression(Element expression) {
@@ -127,38 +127,38 @@ final class RuleText {
 
     /** Returns {@code date in_range A to B}, {@code date gt A} or {@code date in_range A to duration}. */
     private static String bounds(Element date) {
-        List<String> words = new ArrayList<>(List.of("date", date.attribute("operation", "")));
+        List<String> tokens = new ArrayList<>(List.of("date", date.attribute("operation", "")));
         boolean range = date.attribute("operation", "").equals("in_range");
         String start = date.attribute("start");
         if (start != null) {
-            words.add(start);
+            tokens.add(start);
         }
         if (range) {
-            words.add("to");
+            tokens.add("to");
         }
-        Optional.ofNullable(date.attribute("end")).ifPresent(words::add);
+        Optional.ofNullable(date.attribute("end")).ifPresent(tokens::add);
         if (range && date.child("duration").isPresent()) {
-            words.add("duration");
+            tokens.add("duration");
         }
-        return String.join(" ", words);
+        return String.join(" ", tokens);
     }
 
     /** Returns the attributes other than the id as sorted {@code name=value} tokens, followed by the id. */
     private static List<String> attributes(Element element, boolean ids) {
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         new TreeMap<>(element.attributes())
                 .forEach(
                         (name, value) -> {
                             if (name.equals("role")) {
-                                words.add("role=" + Roles.primary(Roles.capitalized(value)));
+                                tokens.add("role=" + Roles.primary(Roles.capitalized(value)));
                             } else if (!name.equals("id")) {
-                                words.add(name + "=" + value);
+                                tokens.add(name + "=" + value);
                             }
                         });
         if (ids) {
-            words.add("(id:" + element.id() + ")");
+            tokens.add("(id:" + element.id() + ")");
         }
-        return words;
+        return tokens;
     }
 
     private static String id(Element element, boolean ids) {

@@ -46,26 +46,26 @@ public sealed interface RuntimeRequest {
         }
     }
 
-    /** Stops a resource, then runs a command on the resulting CIB. If none of the primitives is running, the command runs immediately. If they do not stop, it does not run, and the exit code is 1 with {@code Unable to stop: ID before deleting (re-run with --force to force deletion)}. @param cib the CIB with the resource disabled @param resource the resource to stop @param primitives the primitives that must stop @param words the command to run */
-    record StopThenRun(Element cib, String resource, List<String> primitives, List<String> words)
+    /** Stops a resource, then runs a command on the resulting CIB. If none of the primitives is running, the command runs immediately. If they do not stop, it does not run, and the exit code is 1 with {@code Unable to stop: ID before deleting (re-run with --force to force deletion)}. @param cib the CIB with the resource disabled @param resource the resource to stop @param primitives the primitives that must stop @param args the command to run */
+    record StopThenRun(Element cib, String resource, List<String> primitives, List<String> args)
             implements RuntimeRequest {
         /** Copies the lists. */
         public StopThenRun {
             primitives = List.copyOf(primitives);
-            words = List.copyOf(words);
+            args = List.copyOf(args);
         }
     }
 
-    /** Runs a command that implicitly targets the local node. @param words the command, to which the local node's name is appended */
-    record WithLocalNode(List<String> words) implements RuntimeRequest {
+    /** Runs a command that implicitly targets the local node. @param args the command, to which the local node's name is appended */
+    record WithLocalNode(List<String> args) implements RuntimeRequest {
         /** Copies the list. */
         public WithLocalNode {
-            words = List.copyOf(words);
+            args = List.copyOf(args);
         }
     }
 
     /** A request to the cluster as a whole or to its machines. */
-    record OfCluster(ClusterOrder order) implements RuntimeRequest {}
+    record OfCluster(ClusterRequest request) implements RuntimeRequest {}
 
     /** Moves a resource without leaving a constraint: stores the CIB with a constraint, waits for the move, runs the command that removes the constraint, and waits again. Refused in advance if a simulation shows that the resource would then move back, or (strict) that other resources would move. @param cib the CIB with the constraint @param node the destination; empty for any node other than the current one @param timeoutSeconds 0 for pcs's default of one hour @param undo the command that removes the constraint */
     record MoveResource(

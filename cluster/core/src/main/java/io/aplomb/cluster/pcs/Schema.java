@@ -21,7 +21,7 @@ final class Schema {
     }
 
     /** Returns whether the schema uses the role names Promoted and Unpromoted (since 3.7). */
-    static boolean hasRolesOfToday(CibEdit cib) {
+    static boolean hasCurrentRoleNames(CibEdit cib) {
         return isAtLeast(cib, 3, 7);
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pcs;
 
-import io.aplomb.cluster.pcs.ClusterOrder.Subject;
+import io.aplomb.cluster.pcs.ClusterRequest.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,19 +29,19 @@ final class StatusCommands implements CommandSet {
                             "xml",
                             StatusCommands::xml,
                             "booth",
-                            call -> ClusterCommands.refused(call, ElsewhereCommands.ADVICE),
+                            call -> ClusterCommands.refused(call, UnsupportedCommands.ADVICE),
                             "qdevice",
                             call -> ClusterCommands.refused(call, QuorumCommands.WITNESS)),
                     "status");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
-    private static PcsAnswer show(Subject subject, List<String> names, Call call) {
-        return ClusterCommands.order(
-                new ClusterOrder.Show(
+    private static PcsResult show(Subject subject, List<String> names, Invocation call) {
+        return ClusterCommands.delegate(
+                new ClusterRequest.Show(
                         subject,
                         names,
                         call.options().has("--full"),
@@ -51,44 +51,44 @@ final class StatusCommands implements CommandSet {
     }
 
     /** {@code status [status] [--full] [--hide-inactive]}. */
-    private static PcsAnswer all(Call call) {
+    private static PcsResult all(Invocation call) {
         call.options()
                 .only("--hide-inactive", "--full", "-f", "--request-timeout", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         return show(Subject.ALL, List.of(), call);
     }
 
-    private static PcsAnswer xml(Call call) {
+    private static PcsResult xml(Invocation call) {
         call.options().only("-f", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         return show(Subject.XML, List.of(), call);
     }
 
     /** {@code status cluster}, {@code cluster status}. */
-    static PcsAnswer cluster(Call call) {
+    static PcsResult cluster(Invocation call) {
         call.options().only("-f", "--request-timeout", "--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         return show(Subject.CLUSTER, List.of(), call);
     }
 
     /** {@code status pcsd}, {@code pcsd status}. */
-    static PcsAnswer daemons(Call call) {
+    static PcsResult daemons(Invocation call) {
         call.options().only("--request-timeout", "--output-format");
-        return show(Subject.DAEMONS, call.words(), call);
+        return show(Subject.DAEMONS, call.args(), call);
     }
 
     /** Shows a subject that takes no arguments. */
-    static PcsAnswer plain(Subject subject, Call call) {
+    static PcsResult plain(Subject subject, Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, 0);
+        call.expectArgs(0, 0);
         return show(subject, List.of(), call);
     }
 
-    private static PcsAnswer nodes(Call call) {
+    private static PcsResult nodes(Invocation call) {
         call.options().only("-f", "--output-format");
-        call.expectWords(0, 1);
+        call.expectArgs(0, 1);
         Subject subject =
-                switch (call.words().isEmpty() ? "" : call.word(0)) {
+                switch (call.args().isEmpty() ? "" : call.arg(0)) {
                     case "" -> Subject.NODES;
                     case "corosync" -> Subject.NODES_MEMBERSHIP;
                     case "both" -> Subject.NODES_BOTH;
@@ -99,22 +99,22 @@ final class StatusCommands implements CommandSet {
     }
 
     /** {@code [ID | TAG] [node=NODE] [--hide-inactive]}, for resources or fence devices. */
-    static PcsAnswer resources(Subject subject, Call call) {
+    static PcsResult resources(Subject subject, Invocation call) {
         call.options().only("-f", "--hide-inactive", "--output-format");
-        call.expectWords(0, 2);
+        call.expectArgs(0, 2);
         List<String> names = new ArrayList<>();
         boolean node = false;
-        for (String word : call.words()) {
-            boolean isNode = word.startsWith("node=") && word.length() > "node=".length();
-            if (word.contains("=") && (!isNode || node)) {
+        for (String arg : call.args()) {
+            boolean isNode = arg.startsWith("node=") && arg.length() > "node=".length();
+            if (arg.contains("=") && (!isNode || node)) {
                 throw InvalidCommand.because(
-                        "missing value of 'node' option or unknown option '" + word + "'");
+                        "missing value of 'node' option or unknown option '" + arg + "'");
             }
             if (!isNode && !names.isEmpty() && !names.getLast().startsWith("node=")) {
-                throw InvalidCommand.because("missing value of '" + word + "' option");
+                throw InvalidCommand.because("missing value of '" + arg + "' option");
             }
             node |= isNode;
-            names.add(word);
+            names.add(arg);
         }
         return show(subject, names, call);
     }

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.pcs;
 
-import io.aplomb.cluster.pcs.ClusterOrder.HistoryAction;
-import io.aplomb.cluster.pcs.ClusterOrder.Subject;
+import io.aplomb.cluster.pcs.ClusterRequest.HistoryAction;
+import io.aplomb.cluster.pcs.ClusterRequest.Subject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,26 +62,26 @@ final class StonithCommands implements CommandSet {
             Set.of("cleanup", "refresh", "failcount", "defaults");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         boolean shared =
-                !call.words().isEmpty()
-                        && (OF_RESOURCES.contains(call.word(0))
-                                || (call.words().size() > 1
-                                        && call.word(0).equals("op")
-                                        && call.word(1).equals("defaults")));
+                !call.args().isEmpty()
+                        && (OF_RESOURCES.contains(call.arg(0))
+                                || (call.args().size() > 1
+                                        && call.arg(0).equals("op")
+                                        && call.arg(1).equals("defaults")));
         return shared ? new ResourceCommands().run(call) : ROUTER.run(call);
     }
 
     /** {@code config [--output-format text|cmd|json] [DEVICE...]}. The text format also lists the levels. */
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         boolean text = call.options().outputFormat("cmd", "json", "text").equals("text");
         if (!text) {
             call.reports().warning("Only 'text' output format is supported for stonith levels");
         }
-        PcsAnswer answer = ResourceConfig.stonith(call);
+        PcsResult result = ResourceConfig.stonith(call);
         List<String> levels = text ? FencingLevels.lines(call.cib()) : List.of();
-        if (levels.isEmpty() || !(answer instanceof PcsAnswer.Printed printed)) {
-            return answer;
+        if (levels.isEmpty() || !(result instanceof PcsResult.Printed printed)) {
+            return result;
         }
         StringBuilder out = new StringBuilder(printed.output()).append("\nFencing Levels:\n");
         levels.forEach(line -> out.append(' ').append(line).append('\n'));
@@ -89,16 +89,16 @@ final class StonithCommands implements CommandSet {
     }
 
     /** {@code describe AGENT [--full]}. */
-    private static PcsAnswer describe(Call call) {
+    private static PcsResult describe(Invocation call) {
         call.options().only("--full");
-        call.expectWords(1, 1);
-        return AgentCommands.describe(AgentName.parse(CLASS + call.word(0)), call);
+        call.expectArgs(1, 1);
+        return AgentCommands.describe(AgentName.parse(CLASS + call.arg(0)), call);
     }
 
-    private static PcsAnswer disable(Call call) {
+    private static PcsResult disable(Invocation call) {
         boolean checked =
                 Stream.of("--safe", "--no-strict", "--simulate").anyMatch(call.options()::has);
-        if (checked && !call.words().isEmpty()) {
+        if (checked && !call.args().isEmpty()) {
             call.reports()
                     .deprecation(
                             "Options '--safe', '--no-strict' and '--simualte' are deprecated and"
@@ -108,10 +108,10 @@ final class StonithCommands implements CommandSet {
     }
 
     /** {@code list [FILTER] [--nodesc]}. */
-    private static PcsAnswer list(Call call) {
+    private static PcsResult list(Invocation call) {
         call.options().only("--nodesc", "--output-format");
-        call.expectWords(0, 1);
-        String filter = call.words().isEmpty() ? "" : call.word(0).toLowerCase(Locale.ROOT);
+        call.expectArgs(0, 1);
+        String filter = call.args().isEmpty() ? "" : call.arg(0).toLowerCase(Locale.ROOT);
         StringBuilder out = new StringBuilder();
         for (String name : call.agents().names().stream().sorted().toList()) {
             if (!name.startsWith(CLASS) || !name.toLowerCase(Locale.ROOT).contains(filter)) {
@@ -129,33 +129,33 @@ final class StonithCommands implements CommandSet {
         }
         boolean json = call.options().outputFormat("text", "json").equals("json");
         return call.printed(
-                json ? Json.text(out.toString().lines().toList()) + "\n" : out.toString());
+                json ? PcsJson.text(out.toString().lines().toList()) + "\n" : out.toString());
     }
 
-    private static String description(String name, Call call) {
+    private static String description(String name, Invocation call) {
         return call.agents().lookup(name) instanceof AgentCatalog.Found(AgentMetadata metadata)
                 ? metadata.shortDescription().replace('\n', ' ')
                 : "";
     }
 
-    private static PcsAnswer status(Call call) {
+    private static PcsResult status(Invocation call) {
         return StatusCommands.resources(Subject.FENCING, call);
     }
 
     /** {@code fence NODE [--off]}. */
-    private static PcsAnswer fence(Call call) {
+    private static PcsResult fence(Invocation call) {
         call.options().only("--off");
-        if (call.words().size() != 1) {
+        if (call.args().size() != 1) {
             throw InvalidCommand.because("must specify one (and only one) node to fence");
         }
-        return ClusterCommands.order(
-                new ClusterOrder.Fence(call.word(0), call.options().has("--off")), call);
+        return ClusterCommands.delegate(
+                new ClusterRequest.Fence(call.arg(0), call.options().has("--off")), call);
     }
 
     /** {@code confirm NODE --force}: the operator asserts that the node is off. */
-    private static PcsAnswer confirm(Call call) {
+    private static PcsResult confirm(Invocation call) {
         call.options().only("--force");
-        if (call.words().size() != 1) {
+        if (call.args().size() != 1) {
             throw InvalidCommand.because("must specify one (and only one) node to confirm fenced");
         }
         if (!call.options().force()) {
@@ -163,18 +163,18 @@ final class StonithCommands implements CommandSet {
                     ("If node '%s' is not powered off or it does have access to shared resources,"
                                     + " data corruption and/or cluster failure may occur, use"
                                     + " --force to override")
-                            .formatted(call.word(0)));
+                            .formatted(call.arg(0)));
         }
-        return ClusterCommands.order(new ClusterOrder.ConfirmOff(call.word(0)), call);
+        return ClusterCommands.delegate(new ClusterRequest.ConfirmOff(call.arg(0)), call);
     }
 
-    private static PcsAnswer history(HistoryAction action, Call call) {
+    private static PcsResult history(HistoryAction action, Invocation call) {
         call.options().only("--output-format");
-        call.expectWords(0, action == HistoryAction.UPDATE ? 0 : 1);
-        return ClusterCommands.order(
-                new ClusterOrder.FencingHistory(
+        call.expectArgs(0, action == HistoryAction.UPDATE ? 0 : 1);
+        return ClusterCommands.delegate(
+                new ClusterRequest.FencingHistory(
                         action,
-                        call.words().isEmpty() ? "" : call.word(0),
+                        call.args().isEmpty() ? "" : call.arg(0),
                         call.options().outputFormat("text", "json").equals("json")),
                 call);
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 /** Builds the parameter list of a fence device: the agent's parameters, except those for interactive use, plus the cluster's parameters for every device. <p>Source: the manual page pacemaker-fenced(7), and the output of {@code pcs stonith describe}. */
 final class StonithMetadata {
 
-    private static final Set<String> BY_HAND = Set.of("help", "version");
+    private static final Set<String> INTERACTIVE_ONLY = Set.of("help", "version");
 
     /** The replacements for the deprecated {@code action} parameter. */
     private static final List<String> INSTEAD_OF_ACTION =
@@ -26,7 +26,7 @@ final class StonithMetadata {
         Set<String> filledIn = filledIn(agent);
         List<AgentMetadata.Parameter> parameters = new ArrayList<>();
         for (AgentMetadata.Parameter parameter : agent.parameters()) {
-            if (!BY_HAND.contains(parameter.name())) {
+            if (!INTERACTIVE_ONLY.contains(parameter.name())) {
                 parameters.add(adapted(parameter, filledIn));
             }
         }
@@ -86,31 +86,31 @@ final class StonithMetadata {
                         "The parameter that receives the name of the target node; 'none' for"
  + " no parameter"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_host_map",
                         "A map of node names to the names the device knows, such as"
                                 + " node1:1;node2:2,3 for ports 2 and 3 of node2"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_host_list",
                         "The nodes this device controls, if pcmk_host_check is static-list"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_host_check",
                         "How to determine which nodes the device controls: dynamic-list"
  + " queries the device, static-list uses pcmk_host_list, status queries"
  + " each node's status, none assumes every node"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_delay_max",
                         "The maximum random delay before fencing, which keeps two nodes from"
  + " fencing each other at the same time"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_delay_base",
                         "A fixed delay before fencing, for all nodes or per node as in node1:1s;node2:5"));
         parameters.add(
-                everyday(
+                basic(
                         "pcmk_action_limit",
                         "The maximum number of concurrent actions on this device, -1 for no limit"));
         for (String action : ACTIONS) {
@@ -136,7 +136,7 @@ final class StonithMetadata {
         return parameters;
     }
 
-    private static AgentMetadata.Parameter everyday(String name, String description) {
+    private static AgentMetadata.Parameter basic(String name, String description) {
         return parameter(name, "string", "", description, false);
     }
 

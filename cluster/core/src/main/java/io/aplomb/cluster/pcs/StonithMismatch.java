@@ -9,9 +9,9 @@ final class StonithMismatch {
     private StonithMismatch() {}
 
     /** Warns if the ids do not match the command family. @param ids resource or tag ids @param command the subcommand, such as {@code op add} */
-    static void warn(List<String> ids, String command, Call call) {
+    static void warn(List<String> ids, String command, Invocation call) {
         List<Element> resources = new ResourceTree(call.cib()).expand(ids);
-        if (call.isOfStonith()) {
+        if (call.isStonithCommand()) {
             if (!resources.stream().allMatch(ResourceTree::isStonith)) {
                 call.reports().deprecation(of("resources", "pcs resource " + command));
             }

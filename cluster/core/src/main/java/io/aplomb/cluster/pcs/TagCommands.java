@@ -30,21 +30,21 @@ final class TagCommands implements CommandSet {
                             "config", TagCommands::config,
                             "list",
                                     call -> {
-                                        OldForms.command("tag config", call);
+                                        Deprecations.command("tag config", call);
                                         return config(call);
                                     }),
                     "config");
 
     @Override
-    public PcsAnswer run(Call call) {
+    public PcsResult run(Invocation call) {
         return ROUTER.run(call);
     }
 
-    private static PcsAnswer create(Call call) {
+    private static PcsResult create(Invocation call) {
         call.options().only("-f");
-        call.expectWords(2, Integer.MAX_VALUE);
-        String id = call.word(0);
-        List<String> members = call.from(1).words();
+        call.expectArgs(2, Integer.MAX_VALUE);
+        String id = call.arg(0);
+        List<String> members = call.from(1).args();
         Reports reports = call.reports();
         Ids.check(id, "id", reports);
         if (call.cib().exists(id)) {
@@ -68,7 +68,7 @@ final class TagCommands implements CommandSet {
         return Element.of(REFERENCE, Map.of("id", id));
     }
 
-    private static void requireResources(List<String> ids, Call call) {
+    private static void requireResources(List<String> ids, Invocation call) {
         for (String id : ids) {
             var _ = Elements.find(id, RESOURCES, "resources", call.cib(), call.reports());
         }
@@ -76,33 +76,33 @@ final class TagCommands implements CommandSet {
 
     private static void requireOnce(List<String> ids, String action, Reports reports) {
         Set<String> seen = new LinkedHashSet<>();
-        Set<String> twice = new TreeSet<>();
+        Set<String> duplicates = new TreeSet<>();
         for (String id : ids) {
             if (!seen.add(id)) {
-                twice.add(id);
+                duplicates.add(id);
             }
         }
-        if (!twice.isEmpty()) {
+        if (!duplicates.isEmpty()) {
             reports.error(
                     "Ids to %s must be unique, duplicate ids: %s"
-                            .formatted(action, Phrase.list(twice)));
+                            .formatted(action, Phrase.list(duplicates)));
         }
     }
 
-    private static PcsAnswer config(Call call) {
+    private static PcsResult config(Invocation call) {
         call.options().only("-f", "--output-format");
         List<Element> tags = new ArrayList<>();
-        if (call.words().isEmpty()) {
+        if (call.args().isEmpty()) {
             tags.addAll(call.cib().section(SECTION).children(TAG));
         }
-        for (String id : call.words()) {
+        for (String id : call.args()) {
             find(id, call).ifPresent(tags::add);
         }
         call.reports().stopOnErrors();
         if (call.options().outputFormat("text", "json").equals("json")) {
             Map<String, List<String>> json = new LinkedHashMap<>();
             tags.forEach(tag -> json.put(tag.id(), members(tag)));
-            return call.printed(Json.text(json) + "\n");
+            return call.printed(PcsJson.text(json) + "\n");
         }
         if (tags.isEmpty()) {
             call.reports().note(" No tags defined");
@@ -125,15 +125,15 @@ final class TagCommands implements CommandSet {
         return tag.children(REFERENCE).stream().map(Element::id).toList();
     }
 
-    private static Optional<Element> find(String id, Call call) {
+    private static Optional<Element> find(String id, Invocation call) {
         return Elements.find(id, Set.of(TAG), SECTION, call.cib(), call.reports());
     }
 
     /** {@code delete TAG...}; fails for a tag that a constraint refers to. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(1, Integer.MAX_VALUE);
-        for (String id : call.words()) {
+        call.expectArgs(1, Integer.MAX_VALUE);
+        for (String id : call.args()) {
             List<String> constraints = ConstraintCommands.references(id, call.cib());
             if (!constraints.isEmpty()) {
                 call.reports()
@@ -145,22 +145,22 @@ final class TagCommands implements CommandSet {
                                                 Phrase.list(constraints)));
             }
         }
-        call.words().forEach(id -> find(id, call));
+        call.args().forEach(id -> find(id, call));
         call.reports().stopOnErrors();
         call.cib()
                 .changeSection(
                         SECTION,
-                        section -> section.withoutChildren(tag -> call.words().contains(tag.id())));
+                        section -> section.withoutChildren(tag -> call.args().contains(tag.id())));
         return call.done();
     }
 
     /** {@code update TAG [add ID... [--after ID | --before ID]] [remove ID...]}. */
-    private static PcsAnswer update(Call call) {
+    private static PcsResult update(Invocation call) {
         call.options().only("-f", "--after", "--before");
-        call.expectWords(1, Integer.MAX_VALUE);
+        call.expectArgs(1, Integer.MAX_VALUE);
         TagUpdate update = TagUpdate.parse(call);
-        Optional<Element> tag = find(call.word(0), call);
-        update.check(call.word(0), tag.map(TagCommands::members), call);
+        Optional<Element> tag = find(call.arg(0), call);
+        update.check(call.arg(0), tag.map(TagCommands::members), call);
         call.reports().stopOnErrors();
         List<String> members = update.applied(members(tag.orElseThrow()));
         call.cib()
@@ -169,7 +169,7 @@ final class TagCommands implements CommandSet {
                         section ->
                                 section.withChildren(
                                         section.children().stream()
-                                                .map(one -> changed(one, call.word(0), members))
+                                                .map(one -> changed(one, call.arg(0), members))
                                                 .filter(one -> !one.children().isEmpty())
                                                 .toList()));
         return call.done();
@@ -182,13 +182,13 @@ final class TagCommands implements CommandSet {
     }
 
     /** Reports ids that cannot be added to a tag. */
-    static void requireAddable(List<String> ids, Call call) {
+    static void requireAddable(List<String> ids, Invocation call) {
         requireOnce(ids, "add", call.reports());
         requireResources(List.copyOf(new LinkedHashSet<>(ids)), call);
     }
 
     /** Reports duplicate ids in a removal list. */
-    static void requireRemovable(List<String> ids, Call call) {
+    static void requireRemovable(List<String> ids, Invocation call) {
         requireOnce(ids, "remove", call.reports());
     }
 }

@@ -10,15 +10,15 @@ import java.util.TreeSet;
 /** A change to the members of a tag. @param added the ids to add, in order @param removed the ids to remove @param neighbour the member next to which ids are added; empty for the end @param after whether to add after it rather than before */
 record TagUpdate(List<String> added, List<String> removed, String neighbour, boolean after) {
 
-    static TagUpdate parse(Call call) {
+    static TagUpdate parse(Invocation call) {
         Set<String> keywords = Set.of("add", "remove");
-        Words.Groups groups = Words.group(call.from(1).words(), keywords);
+        PcsArguments.Groups groups = PcsArguments.group(call.from(1).args(), keywords);
         if (!groups.first().isEmpty()) {
             throw InvalidCommand.usage();
         }
         groups = groups.once(keywords);
-        List<String> added = groups.words("add");
-        List<String> removed = groups.words("remove");
+        List<String> added = groups.args("add");
+        List<String> removed = groups.args("remove");
         boolean empty =
                 (!groups.has("add") && !groups.has("remove"))
                         || (groups.has("add") && added.isEmpty())
@@ -36,7 +36,7 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
     }
 
     /** Reports the errors, in the same order as pcs. */
-    void check(String tag, Optional<List<String>> members, Call call) {
+    void check(String tag, Optional<List<String>> members, Invocation call) {
         Reports reports = call.reports();
         if (added.isEmpty() && !neighbour.isEmpty()) {
             reports.error(
@@ -50,22 +50,22 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         if (!added.isEmpty()) {
             TagCommands.requireAddable(added, call);
         }
-        members.ifPresent(there -> checkAdded(tag, there, reports));
-        members.ifPresent(there -> checkRemoved(tag, there, call));
-        members.ifPresent(there -> checkNeighbour(tag, there, reports));
+        members.ifPresent(existing -> checkAdded(tag, existing, reports));
+        members.ifPresent(existing -> checkRemoved(tag, existing, call));
+        members.ifPresent(existing -> checkNeighbour(tag, existing, reports));
     }
 
     private void checkAdded(String tag, List<String> members, Reports reports) {
-        Set<String> there = new TreeSet<>(added);
-        there.retainAll(members);
-        if (neighbour.isEmpty() && !there.isEmpty()) {
+        Set<String> existing = new TreeSet<>(added);
+        existing.retainAll(members);
+        if (neighbour.isEmpty() && !existing.isEmpty()) {
             reports.error(
                     "Cannot add reference %s already in the tag '%s': %s"
-                            .formatted(Phrase.plural(there, "id"), tag, Phrase.list(there)));
+                            .formatted(Phrase.plural(existing, "id"), tag, Phrase.list(existing)));
         }
     }
 
-    private void checkRemoved(String tag, List<String> members, Call call) {
+    private void checkRemoved(String tag, List<String> members, Invocation call) {
         if (removed.isEmpty()) {
             return;
         }
@@ -114,9 +114,9 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         List<String> changed = new ArrayList<>(members);
         List<String> adding = List.copyOf(new LinkedHashSet<>(added));
         changed.removeAll(adding);
-        int place =
+        int index =
                 neighbour.isEmpty() ? changed.size() : changed.indexOf(neighbour) + (after ? 1 : 0);
-        changed.addAll(place, adding);
+        changed.addAll(index, adding);
         changed.removeAll(removed);
         return changed;
     }

@@ -35,17 +35,17 @@ final class TicketCommands {
                         "config", call -> Constraints.config(call, HEADING, NAME),
                         "show",
                                 call -> {
-                                    OldForms.command("constraint ticket config", call);
+                                    Deprecations.command("constraint ticket config", call);
                                     return Constraints.config(call, HEADING, NAME);
                                 }),
                 "config");
     }
 
     /** {@code TICKET [ROLE] RESOURCE [loss-policy=POLICY] [id=ID]}. */
-    private static PcsAnswer add(Call call) {
+    private static PcsResult add(Invocation call) {
         call.options().only("--force", "-f");
         int end = 0;
-        while (end < call.words().size() && call.word(end).indexOf('=') < 0) {
+        while (end < call.args().size() && call.arg(end).indexOf('=') < 0) {
             end++;
         }
         if (end == 0) {
@@ -54,11 +54,11 @@ final class TicketCommands {
         if (end != 2 && end != 3) {
             throw InvalidCommand.because(
                     "invalid resource specification: '%s'"
-                            .formatted(String.join(" ", call.words().subList(1, end))));
+                            .formatted(String.join(" ", call.args().subList(1, end))));
         }
-        String role = end == 3 ? call.word(1) : "";
+        String role = end == 3 ? call.arg(1) : "";
         Map<String, String> options =
-                new LinkedHashMap<>(Words.pairs(call.words().subList(end, call.words().size())));
+                new LinkedHashMap<>(PcsArguments.pairs(call.args().subList(end, call.args().size())));
         if (options.containsKey(ROLE)) {
             throw InvalidCommand.because(
                     "Resource role must not be specified among options, specify it before resource"
@@ -67,11 +67,11 @@ final class TicketCommands {
         if (!role.isEmpty()) {
             options.put(ROLE, role);
         }
-        return add(call.word(0), call.word(end - 1), options, call);
+        return add(call.arg(0), call.arg(end - 1), options, call);
     }
 
-    private static PcsAnswer add(
-            String ticket, String resource, Map<String, String> options, Call call) {
+    private static PcsResult add(
+            String ticket, String resource, Map<String, String> options, Invocation call) {
         ConstraintTargets.requireInSet(resource, call);
         check(ticket, options, call.reports());
         call.reports().stopOnErrors();
@@ -79,7 +79,7 @@ final class TicketCommands {
         String role =
                 Roles.forCib(
                         Roles.capitalized(options.getOrDefault(ROLE, "")),
-                        Schema.hasRolesOfToday(call.cib()));
+                        Schema.hasCurrentRoleNames(call.cib()));
         constraint = role.isEmpty() ? constraint.without(ROLE) : constraint.with(ROLE, role);
         String id = options.get("id");
         if (id == null) {
@@ -94,12 +94,12 @@ final class TicketCommands {
         return call.done();
     }
 
-    private static boolean isSame(Element one, Element other, Call call) {
-        boolean today = Schema.hasRolesOfToday(call.cib());
+    private static boolean isSame(Element one, Element other, Invocation call) {
+        boolean currentRoleNames = Schema.hasCurrentRoleNames(call.cib());
         return one.attribute(TICKET, "").equals(other.attribute(TICKET, ""))
                 && one.attribute("rsc", "").equals(other.attribute("rsc", ""))
-                && Roles.forCib(one.attribute(ROLE, ""), today)
-                        .equals(Roles.forCib(other.attribute(ROLE, ""), today));
+                && Roles.forCib(one.attribute(ROLE, ""), currentRoleNames)
+                        .equals(Roles.forCib(other.attribute(ROLE, ""), currentRoleNames));
     }
 
     private static void check(String ticket, Map<String, String> options, Reports reports) {
@@ -117,9 +117,9 @@ final class TicketCommands {
                             .formatted(role, Roles.primary(capitalized)));
         }
         Set<String> allowed = new TreeSet<>(Set.of("id", LOSS_POLICY));
-        Set<String> given = new TreeSet<>(options.keySet());
-        given.remove(ROLE);
-        List<String> unknown = OptionChecks.unknown(given, allowed);
+        Set<String> names = new TreeSet<>(options.keySet());
+        names.remove(ROLE);
+        List<String> unknown = OptionChecks.unknown(names, allowed);
         if (!unknown.isEmpty()) {
             reports.error(OptionChecks.invalidNames(unknown, allowed, ""));
         }
@@ -136,7 +136,7 @@ final class TicketCommands {
         }
     }
 
-    private static PcsAnswer set(Call call) {
+    private static PcsResult set(Invocation call) {
         call.options().only("--force", "-f");
         ConstraintSets sets = ConstraintSets.parse(call);
         Map<String, String> options = sets.options(Set.of(LOSS_POLICY, TICKET), TICKET, call);
@@ -148,11 +148,11 @@ final class TicketCommands {
     }
 
     /** {@code delete TICKET RESOURCE}. */
-    private static PcsAnswer delete(Call call) {
+    private static PcsResult delete(Invocation call) {
         call.options().only("-f");
-        call.expectWords(2, 2);
-        String ticket = call.word(0);
-        String resource = call.word(1);
+        call.expectArgs(2, 2);
+        String ticket = call.arg(0);
+        String resource = call.arg(1);
         Element before = call.cib().section("constraints");
         call.cib()
                 .changeSection(

@@ -12,31 +12,31 @@ final class Usage {
 
     private Usage() {}
 
-    /** Returns the usage of the commands that start with the path, or of the whole top-level command if none does. @param words the command path; empty for the list of top-level commands */
-    static List<String> of(String words) {
-        if (words.isEmpty()) {
+    /** Returns the usage of the commands that start with the path, or of the whole top-level command if none does. @param path the command path; empty for the list of top-level commands */
+    static List<String> of(String path) {
+        if (path.isEmpty()) {
             List<String> lines = new ArrayList<>();
             lines.add("Usage: pcs [-f file] [options] <command> ...");
             lines.add("Commands:");
             Pcs.commands().forEach(command -> lines.add("    " + command));
             return lines;
         }
-        String first = words.split(" ", -1)[0];
-        String rest = words.substring(first.length()).strip();
+        String first = path.split(" ", -1)[0];
+        String rest = path.substring(first.length()).strip();
         List<String> all = read(first);
-        List<String> chosen = beginningWith(rest, all);
+        List<String> chosen = startingWith(rest, all);
         List<String> lines = new ArrayList<>();
-        lines.add("Usage: pcs " + (chosen.isEmpty() || rest.isEmpty() ? first : words) + "...");
+        lines.add("Usage: pcs " + (chosen.isEmpty() || rest.isEmpty() ? first : path) + "...");
         (chosen.isEmpty() ? all : chosen).forEach(line -> lines.add("    " + line));
         return lines;
     }
 
-    private static List<String> beginningWith(String words, List<String> all) {
+    private static List<String> startingWith(String path, List<String> all) {
         List<String> chosen = new ArrayList<>();
         boolean inside = false;
         for (String line : all) {
             if (!line.startsWith(" ")) {
-                inside = (line + " ").startsWith(words.isEmpty() ? "" : words + " ");
+                inside = (line + " ").startsWith(path.isEmpty() ? "" : path + " ");
             }
             if (inside) {
                 chosen.add(line);

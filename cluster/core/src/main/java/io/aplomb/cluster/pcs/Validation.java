@@ -15,8 +15,8 @@ final class Validation {
 
     /** Returns the message for names that are not allowed; empty if all are. @param type the option type, such as {@code resource}; may be empty */
     static List<String> unknownNames(
-            Collection<String> given, Collection<String> allowed, String type) {
-        List<String> unknown = OptionChecks.unknown(new TreeSet<>(given), allowed);
+            Collection<String> supplied, Collection<String> allowed, String type) {
+        List<String> unknown = OptionChecks.unknown(new TreeSet<>(supplied), allowed);
         return unknown.isEmpty()
                 ? List.of()
                 : List.of(OptionChecks.invalidNames(unknown, new TreeSet<>(allowed), type));
@@ -24,9 +24,9 @@ final class Validation {
 
     /** Returns the message for missing required names; empty if there are none. */
     static List<String> missingNames(
-            Collection<String> given, Collection<String> required, String type) {
+            Collection<String> supplied, Collection<String> required, String type) {
         Set<String> missing = new TreeSet<>(required);
-        missing.removeAll(given);
+        missing.removeAll(supplied);
         if (missing.isEmpty()) {
             return List.of();
         }

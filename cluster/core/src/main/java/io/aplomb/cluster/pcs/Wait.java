@@ -8,34 +8,34 @@ import java.util.OptionalLong;
 record Wait(long timeoutSeconds) {
 
     /** Parses the option; empty if it is absent. @throws InvalidCommand if the timeout is invalid or there is no running cluster */
-    static Optional<Wait> of(Call call) {
-        Optional<String> given = call.options().value("--wait");
-        if (given.isEmpty()) {
+    static Optional<Wait> of(Invocation call) {
+        Optional<String> value = call.options().value("--wait");
+        if (value.isEmpty()) {
             return Optional.empty();
         }
         if (!call.request().live()) {
             throw InvalidCommand.because("Cannot use '-f' together with '--wait'");
         }
         OptionalLong seconds =
-                given.get().isEmpty() ? OptionalLong.of(0) : Interval.seconds(given.get());
+                value.get().isEmpty() ? OptionalLong.of(0) : Interval.seconds(value.get());
         if (seconds.isEmpty()) {
             throw InvalidCommand.because(
-                    "'" + given.get() + "' is not a valid number of seconds to wait");
+                    "'" + value.get() + "' is not a valid number of seconds to wait");
         }
         return Optional.of(new Wait(seconds.getAsLong()));
     }
 
     /** Returns a command's result: the change, followed by a wait if one was requested. */
-    static PcsAnswer finish(
+    static PcsResult finish(
             Optional<Wait> wait,
             List<String> resources,
             RuntimeRequest.Expectation expectation,
-            Call call) {
+            Invocation call) {
         return wait.map(
                         present ->
                                 call.delegated(
                                         new RuntimeRequest.ChangeAndWait(
-                                                call.soundRoot(),
+                                                call.validatedRoot(),
                                                 "",
                                                 resources,
                                                 expectation,

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.rules;
 
-import io.aplomb.base.time.Numbers;
+import io.aplomb.base.time.LibcNumbers;
 import io.aplomb.cluster.model.Element;
 import java.util.Locale;
 import java.util.Map;
@@ -76,16 +76,16 @@ final class AttributeExpressions {
     }
 
     private static int compareIntegers(String actual, String wanted) {
-        Numbers.Whole left = Numbers.whole(actual);
-        Numbers.Whole right = Numbers.whole(wanted);
+        LibcNumbers.ParsedLong left = LibcNumbers.parseLong(actual);
+        LibcNumbers.ParsedLong right = LibcNumbers.parseLong(wanted);
         return left.exact() && right.exact()
                 ? Long.compare(left.value(), right.value())
                 : actual.compareToIgnoreCase(wanted);
     }
 
     private static int compareNumbers(String actual, String wanted) {
-        OptionalDouble left = Numbers.real(actual);
-        OptionalDouble right = Numbers.real(wanted);
+        OptionalDouble left = LibcNumbers.parseDouble(actual);
+        OptionalDouble right = LibcNumbers.parseDouble(wanted);
         if (left.isEmpty() || right.isEmpty()) {
             return actual.compareToIgnoreCase(wanted);
         }
@@ -98,14 +98,14 @@ final class AttributeExpressions {
         int left = 0;
         int right = 0;
         while (left < actual.length() || right < wanted.length()) {
-            Numbers.Whole one = part(actual, left);
-            Numbers.Whole other = part(wanted, right);
+            LibcNumbers.ParsedLong one = part(actual, left);
+            LibcNumbers.ParsedLong other = part(wanted, right);
             int order = Long.compare(one.value(), other.value());
             if (order != 0) {
                 return order;
             }
-            int nextLeft = behind(actual, left, one);
-            int nextRight = behind(wanted, right, other);
+            int nextLeft = nextPartIndex(actual, left, one);
+            int nextRight = nextPartIndex(wanted, right, other);
             if (nextLeft == left && nextRight == right) {
                 return 0;
             }
@@ -115,11 +115,11 @@ final class AttributeExpressions {
         return 0;
     }
 
-    private static Numbers.Whole part(String version, int at) {
-        return at < version.length() ? Numbers.whole(version, at) : new Numbers.Whole(0, 0, false);
+    private static LibcNumbers.ParsedLong part(String version, int at) {
+        return at < version.length() ? LibcNumbers.parseLong(version, at) : new LibcNumbers.ParsedLong(0, 0, false);
     }
 
-    private static int behind(String version, int at, Numbers.Whole part) {
+    private static int nextPartIndex(String version, int at, LibcNumbers.ParsedLong part) {
         int end = part.found() ? part.end() : at;
         return end < version.length() && version.charAt(end) == '.' ? end + 1 : end;
     }
@@ -144,7 +144,7 @@ final class AttributeExpressions {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c == '%' && i + 1 < text.length() && Numbers.isDigit(text.charAt(i + 1))) {
+            if (c == '%' && i + 1 < text.length() && LibcNumbers.isDigit(text.charAt(i + 1))) {
                 i++;
                 int group = text.charAt(i) - '0';
                 out.append(group < match.groups().size() ? match.groups().get(group) : "");

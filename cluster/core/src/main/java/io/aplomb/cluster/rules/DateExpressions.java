@@ -1,7 +1,7 @@
 package io.aplomb.cluster.rules;
 
 import io.aplomb.base.time.IsoTimes;
-import io.aplomb.base.time.Numbers;
+import io.aplomb.base.time.LibcNumbers;
 import io.aplomb.cluster.model.Element;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -73,14 +73,14 @@ final class DateExpressions {
                 end = end.plus(amount(duration, unit.getKey()), unit.getValue());
             }
             return end;
-        } catch (DateTimeException | ArithmeticException beyond) {
+        } catch (DateTimeException | ArithmeticException overflow) {
             return OffsetDateTime.MAX;
         }
     }
 
     /** Returns a duration field, or 0 if it does not fit in 32 bits. */
     private static long amount(Element duration, String unit) {
-        long amount = Numbers.whole(duration.attribute(unit, "")).value();
+        long amount = LibcNumbers.parseLong(duration.attribute(unit, "")).value();
         return amount == (int) amount ? amount : 0;
     }
 
@@ -105,10 +105,10 @@ final class DateExpressions {
             return true;
         }
         if (range.startsWith("-")) {
-            Numbers.Whole high = Numbers.whole(range, 1);
+            LibcNumbers.ParsedLong high = LibcNumbers.parseLong(range, 1);
             return !isLast(high, range) || actual <= high.value();
         }
-        Numbers.Whole low = Numbers.whole(range);
+        LibcNumbers.ParsedLong low = LibcNumbers.parseLong(range);
         if (isLast(low, range)) {
             return actual == low.value();
         }
@@ -118,11 +118,11 @@ final class DateExpressions {
         if (low.end() + 1 == range.length()) {
             return actual >= low.value();
         }
-        Numbers.Whole high = Numbers.whole(range, low.end() + 1);
+        LibcNumbers.ParsedLong high = LibcNumbers.parseLong(range, low.end() + 1);
         return !isLast(high, range) || (actual >= low.value() && actual <= high.value());
     }
 
-    private static boolean isLast(Numbers.Whole number, String text) {
+    private static boolean isLast(LibcNumbers.ParsedLong number, String text) {
         return number.exact() && number.end() == text.length();
     }
 

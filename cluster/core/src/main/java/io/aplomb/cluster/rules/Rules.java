@@ -33,16 +33,16 @@ public final class Rules {
 
     /** Returns whether the element has no direct child rule, or at least one that is true. Only a constraint's {@code lifetime} can have several. */
     public static boolean allow(Element element, RuleInput input) {
-        boolean ruled = false;
+        boolean hasRule = false;
         for (Element child : element.children()) {
             if (child.is("rule")) {
-                ruled = true;
+                hasRule = true;
                 if (holds(child, input)) {
                     return true;
                 }
             }
         }
-        return !ruled;
+        return !hasRule;
     }
 
     /** Returns whether all the rule's expressions are true, or any of them if {@code boolean-op} is {@code or}. An empty rule is true unless it is an {@code or}. */

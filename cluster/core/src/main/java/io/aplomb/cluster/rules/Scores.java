@@ -1,6 +1,6 @@
 package io.aplomb.cluster.rules;
 
-import io.aplomb.base.time.Numbers;
+import io.aplomb.base.time.LibcNumbers;
 import org.jspecify.annotations.Nullable;
 
 /** Score arithmetic. Scores are integers between minus and plus {@link #INFINITY}, a finite value that absorbs anything added to it. <p>Source: Pacemaker Explained, "Scores". */
@@ -43,7 +43,7 @@ public final class Scores {
         if (text.equalsIgnoreCase("green")) {
             return colours.green();
         }
-        return Math.clamp(Numbers.whole(text).value(), -INFINITY, INFINITY);
+        return Math.clamp(LibcNumbers.parseLong(text).value(), -INFINITY, INFINITY);
     }
 
     /** Adds two scores. Minus infinity overrides plus infinity, and both override finite values. */

@@ -53,7 +53,7 @@ final class Action {
     boolean inGraph;
 
     /** Set while the action is being visited, to detect ordering loops. */
-    boolean tracked;
+    boolean visiting;
 
     Needs needs = Needs.NOTHING;
     OnFail onFail = OnFail.RECOVER;
@@ -88,7 +88,7 @@ final class Action {
     }
 
     /** Returns whether the action belongs to the resource. */
-    boolean of(Resource wanted) {
+    boolean belongsTo(Resource wanted) {
         return resource == wanted;
     }
 
@@ -106,7 +106,7 @@ final class Action {
         final Action action;
         final @Nullable Input next;
 
-        /** Flags of {@link Kind}. */
+        /** Flags of {@link OrderingFlags}. */
         int kind;
 
         boolean inGraph;
@@ -124,7 +124,7 @@ final class Action {
 
     /** Orders two actions. Returns false if such an ordering already exists. */
     static boolean order(@Nullable Action first, @Nullable Action then, int kind) {
-        if (kind == Kind.NONE || first == null || then == null) {
+        if (kind == OrderingFlags.NONE || first == null || then == null) {
             return false;
         }
         for (Input after = first.followers; after != null; after = after.next) {

@@ -20,19 +20,19 @@ final class ActionFactory {
 
     /** Returns the cluster-level action with the given key, creating it if necessary. */
     Action ofCluster(String key, String task, @Nullable Node node) {
-        Action known = cluster.ofCluster.get(key);
+        Action known = cluster.clusterActions.get(key);
         if (known != null) {
             return known;
         }
-        Action action = new Action(++cluster.actionsMade, key, task, null, node, 0);
-        cluster.ofCluster.put(key, action);
+        Action action = new Action(++cluster.actionCount, key, task, null, node, 0);
+        cluster.clusterActions.put(key, action);
         cluster.actions.addFirst(action);
         return action;
     }
 
     /** Returns the cluster-level pseudo-action with the given name, creating it if necessary. */
-    Action momentOfCluster(String name) {
-        Action action = cluster.ofCluster.get(name);
+    Action clusterPseudoAction(String name) {
+        Action action = cluster.clusterActions.get(name);
         if (action == null) {
             action = ofCluster(name, name, null);
             action.optional = true;
@@ -42,7 +42,7 @@ final class ActionFactory {
     }
 
     /** Returns a pseudo-action of a resource, such as "all members have started". */
-    Action moment(Resource resource, String task, boolean optional, boolean runnable) {
+    Action pseudoAction(Resource resource, String task, boolean optional, boolean runnable) {
         Action action = of(resource, Task.key(resource.id, task, 0), task, null, optional);
         action.pseudo = true;
         action.runnable = runnable;
@@ -77,7 +77,7 @@ final class ActionFactory {
             cluster.actions.addFirst(action);
             resource.actions.addFirst(action);
         }
-        if (node(action) && !action.pseudo && !resource.managed && action.intervalMs == 0) {
+        if (hasNode(action) && !action.pseudo && !resource.managed && action.intervalMs == 0) {
             // An unmanaged resource must not be touched.
             action.optional = true;
         } else if (!optional) {
@@ -88,19 +88,19 @@ final class ActionFactory {
         return action;
     }
 
-    private static boolean node(Action action) {
+    private static boolean hasNode(Action action) {
         return action.node != null;
     }
 
     /** Creates an action without adding it to the transition, to look up its failure handling. */
-    Action imagine(Resource resource, String key, String task) {
+    Action detached(Resource resource, String key, String task) {
         return make(resource, key, task, null, true);
     }
 
     private Action make(
             Resource resource, String key, String task, @Nullable Node node, boolean optional) {
         long interval = intervalOf(key);
-        Action action = new Action(++cluster.actionsMade, key, task, resource, node, interval);
+        Action action = new Action(++cluster.actionCount, key, task, resource, node, interval);
         action.optional = optional;
         configure(action, resource);
         return action;

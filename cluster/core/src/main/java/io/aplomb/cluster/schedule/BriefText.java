@@ -9,8 +9,8 @@ import java.util.TreeMap;
 final class BriefText {
     private BriefText() {}
 
-    /** Returns one line per agent and node. @param of whether to include the totals, and agents with no running resource */
-    static List<String> lines(List<Primitive> resources, boolean of) {
+    /** Returns one line per agent and node. @param showTotals whether to include the totals, and agents with no running resource */
+    static List<String> lines(List<Primitive> resources, boolean showTotals) {
         Map<String, Integer> all = new TreeMap<>();
         Map<String, Map<String, Integer>> running = new TreeMap<>();
         for (Primitive resource : resources) {
@@ -27,14 +27,14 @@ final class BriefText {
         List<String> lines = new java.util.ArrayList<>();
         all.forEach(
                 (agent, count) -> {
-                    String total = of ? "/" + count : "";
-                    Map<String, Integer> places = running.getOrDefault(agent, Map.of());
-                    places.forEach(
-                            (node, there) ->
+                    String total = showTotals ? "/" + count : "";
+                    Map<String, Integer> countsByNode = running.getOrDefault(agent, Map.of());
+                    countsByNode.forEach(
+                            (node, onNode) ->
                                     lines.add(
                                             "%d%s\t(%s):\tActive %s"
-                                                    .formatted(there, total, agent, node)));
-                    if (of && places.isEmpty()) {
+                                                    .formatted(onNode, total, agent, node)));
+                    if (showTotals && countsByNode.isEmpty()) {
                         lines.add("0%s\t(%s):\tActive".formatted(total, agent));
                     }
                 });

@@ -51,10 +51,10 @@ final class CloneActions {
             resources.plan(instance);
             instance.eachPrimitive(activity::add);
         }
-        Action start = actions.moment(clone, Task.START, !activity.starting, true);
+        Action start = actions.pseudoAction(clone, Task.START, !activity.starting, true);
         Action started = completion(clone, Task.STARTED, !activity.starting, false);
         started.runnable = activity.active || activity.starting;
-        Action stop = actions.moment(clone, Task.STOP, !activity.stopping, true);
+        Action stop = actions.pseudoAction(clone, Task.STOP, !activity.stopping, true);
         Action stopped = completion(clone, Task.STOPPED, !activity.stopping, true);
         stop.migrateRunnable = !activity.restarting;
         notify(clone, Task.START, start, started);
@@ -72,7 +72,7 @@ final class CloneActions {
     }
 
     private Action completion(CloneSet clone, String task, boolean optional, boolean runnable) {
-        Action action = actions.moment(clone, task, optional, runnable);
+        Action action = actions.pseudoAction(clone, task, optional, runnable);
         action.priority = Scores.INFINITY;
         return action;
     }
@@ -81,7 +81,7 @@ final class CloneActions {
         if (clone.notifications.containsKey(task)) {
             return;
         }
-        Notification notification = notifications.moments(clone, task, action, complete);
+        Notification notification = notifications.createPseudoActions(clone, task, action, complete);
         if (notification != null) {
             clone.notifications.put(task, notification);
         }
@@ -92,7 +92,7 @@ final class CloneActions {
         Notification one = clone.notifications.get(first);
         Notification other = clone.notifications.get(then);
         if (one != null && other != null) {
-            Action.order(one.afterDone, other.before, Kind.ORDERED);
+            Action.order(one.afterDone, other.before, OrderingFlags.ORDERED);
         }
     }
 
@@ -103,12 +103,12 @@ final class CloneActions {
         for (Resource instance : clone.instances) {
             Action stop = onlyRequired(instance, Task.STOP);
             if (stop != null) {
-                Action.order(stop, lastStop, Kind.ORDERED);
+                Action.order(stop, lastStop, OrderingFlags.ORDERED);
                 lastStop = stop;
             }
             Action start = onlyRequired(instance, Task.START);
             if (start != null) {
-                Action.order(lastStart, start, Kind.ORDERED);
+                Action.order(lastStart, start, OrderingFlags.ORDERED);
                 lastStart = start;
             }
         }
@@ -133,10 +133,10 @@ final class CloneActions {
             resources.plan(instance);
             instance.eachPrimitive(activity::add);
         }
-        Action promote = actions.moment(clone, Task.PROMOTE, !activity.promoting, true);
+        Action promote = actions.pseudoAction(clone, Task.PROMOTE, !activity.promoting, true);
         Action promoted = completion(clone, Task.PROMOTED, !activity.promoting, true);
         notify(clone, Task.PROMOTE, promote, promoted);
-        Action demote = actions.moment(clone, Task.DEMOTE, !activity.demoting, true);
+        Action demote = actions.pseudoAction(clone, Task.DEMOTE, !activity.demoting, true);
         Action demoted = completion(clone, Task.DEMOTED, !activity.demoting, true);
         boolean first = !clone.notifications.containsKey(Task.DEMOTE);
         notify(clone, Task.DEMOTE, demote, demoted);

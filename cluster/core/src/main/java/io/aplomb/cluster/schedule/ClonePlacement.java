@@ -25,10 +25,10 @@ final class ClonePlacement {
             promotion.addScores(clone);
         }
         clone.assigning = true;
-        for (Colocation colocation : List.copyOf(clone.withOthers)) {
+        for (Colocation colocation : List.copyOf(clone.colocationsAsDependent)) {
             var _ = placement.place(colocation.primary(), preferred);
         }
-        for (Colocation colocation : List.copyOf(clone.othersWith)) {
+        for (Colocation colocation : List.copyOf(clone.colocationsAsPrimary)) {
             if (colocation.influence()) {
                 ScoreMerge.merge(
                         colocation.dependent(),
@@ -90,22 +90,22 @@ final class ClonePlacement {
         if (!current.available() || current.baseScore < 0) {
             return null;
         }
-        Candidate inClone = Instances.inTop(instance, current);
+        Candidate inClone = Instances.topLevelCandidate(instance, current);
         return inClone != null && inClone.count >= fairShare ? null : current;
     }
 
     private boolean tryPlace(
             CloneSet clone, Resource instance, @Nullable Node preferred, boolean everyColocation) {
         if (!instance.provisional) {
-            return Instances.place(instance, false) != null;
+            return Instances.singleNode(instance, false) != null;
         }
         if (instance.assigning) {
             return false;
         }
         addColocations(clone, instance, everyColocation);
         if (preferred != null) {
-            Candidate there = instance.allowed.get(preferred);
-            if (there == null || there.score < 0) {
+            Candidate onPreferred = instance.allowed.get(preferred);
+            if (onPreferred == null || onPreferred.score < 0) {
                 return false;
             }
         }
@@ -124,7 +124,7 @@ final class ClonePlacement {
         if (chosen == null) {
             return false;
         }
-        Candidate inClone = Instances.inTop(instance, chosen);
+        Candidate inClone = Instances.topLevelCandidate(instance, chosen);
         if (inClone != null) {
             inClone.count++;
         }
@@ -133,17 +133,17 @@ final class ClonePlacement {
 
     /** Copies the clone's colocations to an instance. If every node gets an instance, optional positive colocations are skipped, because they would only shuffle the instances. */
     private static void addColocations(CloneSet clone, Resource instance, boolean all) {
-        for (Colocation colocation : clone.withOthers) {
+        for (Colocation colocation : clone.colocationsAsDependent) {
             if (all || colocation.score() < 0 || colocation.mandatory()) {
-                Colocations.insert(instance.withOthers, colocation, Colocation::primary);
+                Colocations.insert(instance.colocationsAsDependent, colocation, Colocation::primary);
             }
         }
-        for (Colocation colocation : clone.othersWith) {
+        for (Colocation colocation : clone.colocationsAsPrimary) {
             boolean influence =
                     colocation.influence()
                             || (instance.role == Role.UNKNOWN && instance.runningOn.isEmpty());
             if (influence && (all || colocation.score() < 0)) {
-                Colocations.insert(instance.othersWith, colocation, Colocation::dependent);
+                Colocations.insert(instance.colocationsAsPrimary, colocation, Colocation::dependent);
             }
         }
     }

@@ -16,7 +16,7 @@ final class CloneSet extends Collective {
     int promotedMaxPerNode;
 
     /** The number of instances created, including orphans. */
-    int made;
+    int instancesCreated;
 
     /** 0 once the instances are sorted in promotion order, -1 before. */
     int promoted = -1;

@@ -48,7 +48,7 @@ final class Cluster {
     /** Newest first. */
     final Deque<Action> actions = new ArrayDeque<>();
 
-    final Map<String, Action> ofCluster = new LinkedHashMap<>();
+    final Map<String, Action> clusterActions = new LinkedHashMap<>();
     final ScoreLog scores = new ScoreLog();
     final List<FailedOperation> failures = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class Cluster {
     boolean haveFenceDevice;
     boolean unfencing;
     @Nullable Node dc;
-    int actionsMade;
+    int actionCount;
 
     /** A failed operation with its history entry, for the status output. */
     record FailedOperation(Resource resource, Node node, Element operation) {}

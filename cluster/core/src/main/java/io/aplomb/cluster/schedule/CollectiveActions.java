@@ -170,7 +170,7 @@ final class CollectiveActions {
         for (Resource instance : java.util.List.copyOf(other.instances)) {
             Resource partner = Instances.compatible(cluster, instance, one, Role.UNKNOWN, now);
             if (partner == null) {
-                int needs = Kind.FIRST_BLOCKS | Kind.FIRST_IMPLIES_THEN;
+                int needs = OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IMPLIES_THEN;
                 if (!now && (kind & needs) != 0 && !instance.nodesNext().isEmpty()) {
                     placement.assign(instance, null, true);
                     changes.then = true;

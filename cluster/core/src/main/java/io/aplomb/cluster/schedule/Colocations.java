@@ -24,8 +24,8 @@ final class Colocations {
         if (colocation.score() == 0) {
             return;
         }
-        insert(colocation.dependent().withOthers, colocation, Colocation::primary);
-        insert(colocation.primary().othersWith, colocation, Colocation::dependent);
+        insert(colocation.dependent().colocationsAsDependent, colocation, Colocation::primary);
+        insert(colocation.primary().colocationsAsPrimary, colocation, Colocation::dependent);
         cluster.colocations.add(colocation);
         if (colocation.forbids()) {
             keepApart(
@@ -52,7 +52,7 @@ final class Colocations {
                     case UNPROMOTED -> List.of(Task.STOP, Task.PROMOTE);
                     default -> List.of(Task.STOP);
                 };
-        List<String> coming =
+        List<String> arriving =
                 switch (thenRole) {
                     case PROMOTED -> List.of(Task.PROMOTE);
                     case UNPROMOTED -> List.of(Task.START, Task.DEMOTE);
@@ -60,8 +60,8 @@ final class Colocations {
                 };
         Orderings orderings = new Orderings(cluster);
         for (String leave : leaving) {
-            for (String come : coming) {
-                orderings.tasks(first, leave, then, come, Kind.ANTI_COLOCATION);
+            for (String arrive : arriving) {
+                orderings.tasks(first, leave, then, arrive, OrderingFlags.ANTI_COLOCATION);
             }
         }
     }
@@ -137,7 +137,7 @@ final class Colocations {
     private void applySingle(Primitive dependent, Primitive primary, Colocation colocation) {
         switch (effect(dependent, primary, colocation)) {
             case NOTHING -> {}
-            case PLACE -> applyToPlace(dependent, primary, colocation);
+            case PLACE -> applyToPlacement(dependent, primary, colocation);
             case ROLE -> applyToRole(dependent, primary, colocation);
         }
     }
@@ -174,17 +174,17 @@ final class Colocations {
         return one == null ? other == null : one.equalsIgnoreCase(other);
     }
 
-    private static void applyToPlace(
+    private static void applyToPlacement(
             Primitive dependent, Primitive primary, Colocation colocation) {
-        Node place = primary.assigned;
+        Node primaryNode = primary.assigned;
         int score = colocation.score();
-        if (place == null && score < 0) {
+        if (primaryNode == null && score < 0) {
             return;
         }
-        String value = value(place, colocation);
+        String value = value(primaryNode, colocation);
         Map<Node, Candidate> scores = Candidate.copyOf(dependent.allowed);
         for (Candidate candidate : scores.values()) {
-            if (place == null) {
+            if (primaryNode == null) {
                 candidate.add(-score);
             } else if (same(value(candidate.node, colocation), value)) {
                 if (!colocation.mandatory()) {
@@ -237,14 +237,14 @@ final class Colocations {
                 && perNode(whole) == perNode(primary)) {
             interleave(dependent, primary, colocation);
         } else if (colocation.mandatory()) {
-            Set<Node> places = new LinkedHashSet<>();
+            Set<Node> primaryNodes = new LinkedHashSet<>();
             for (Resource instance : primary.instances) {
-                Node place = Instances.place(instance, false);
-                if (place != null && !Instances.anyBlocked(instance)) {
-                    places.add(place);
+                Node primaryNode = Instances.singleNode(instance, false);
+                if (primaryNode != null && !Instances.anyBlocked(instance)) {
+                    primaryNodes.add(primaryNode);
                 }
             }
-            keepTo(dependent, places);
+            restrictTo(dependent, primaryNodes);
         } else {
             primary.instances.forEach(instance -> applyTo(dependent, instance, colocation));
         }
@@ -263,9 +263,9 @@ final class Colocations {
         }
     }
 
-    private static void keepTo(Primitive dependent, Set<Node> places) {
+    private static void restrictTo(Primitive dependent, Set<Node> primaryNodes) {
         for (Candidate candidate : dependent.allowed.values()) {
-            if (!places.contains(candidate.node)) {
+            if (!primaryNodes.contains(candidate.node)) {
                 candidate.score = -Scores.INFINITY;
             }
         }
@@ -273,15 +273,15 @@ final class Colocations {
 
     private static void placeWithRole(
             Primitive dependent, CloneSet primary, Colocation colocation) {
-        Set<Node> places = new LinkedHashSet<>();
+        Set<Node> primaryNodes = new LinkedHashSet<>();
         for (Resource instance : primary.instances) {
-            Node place = Instances.place(instance, false);
-            if (place == null || instance.roleNext() != colocation.primaryRole()) {
+            Node primaryNode = Instances.singleNode(instance, false);
+            if (primaryNode == null || instance.roleNext() != colocation.primaryRole()) {
                 continue;
             }
-            places.add(place);
+            primaryNodes.add(primaryNode);
             if (!colocation.mandatory()) {
-                String value = value(place, colocation);
+                String value = value(primaryNode, colocation);
                 for (Candidate candidate : dependent.allowed.values()) {
                     if (same(value(candidate.node, colocation), value)) {
                         candidate.add(colocation.score());
@@ -295,7 +295,7 @@ final class Colocations {
                         && colocation.primaryRole() == Role.PROMOTED;
         if (colocation.mandatory() && !bothPromoted) {
             for (Candidate candidate : dependent.allowed.values()) {
-                if (places.contains(candidate.node)) {
+                if (primaryNodes.contains(candidate.node)) {
                     candidate.add(scoreAt(primary, candidate.node));
                 } else {
                     candidate.score = -Scores.INFINITY;
@@ -306,7 +306,7 @@ final class Colocations {
 
     private static int scoreAt(CloneSet primary, Node node) {
         for (Resource instance : primary.instances) {
-            if (Instances.place(instance, false) == node) {
+            if (Instances.singleNode(instance, false) == node) {
                 Candidate candidate = instance.allowed.get(node);
                 return candidate == null ? 0 : candidate.score;
             }

@@ -128,13 +128,13 @@ final class ConfigurationChanges {
             cancel(resource, node, task, interval);
             return;
         }
-        boolean telling =
+        boolean hasDigest =
                 interval > 0
                         || task.equals(Task.MONITOR)
                         || task.equals(Task.START)
                         || task.equals(Task.PROMOTE)
                         || task.equals(Task.MIGRATE_FROM);
-        if (telling
+        if (hasDigest
                 && changed(resource, node, operation)
                 && failures.effective(resource, node, null).count() > 0) {
             var _ = expiry.clearFailures(resource, node, "action definition changed");
@@ -143,7 +143,7 @@ final class ConfigurationChanges {
 
     private void cancel(Primitive resource, Node node, String task, long interval) {
         Action cancel = recurring.cancel(resource, task, interval, node);
-        orderings.taskThen(resource, Task.STOP, cancel, Kind.ORDERED);
+        orderings.taskThen(resource, Task.STOP, cancel, OrderingFlags.ORDERED);
     }
 
     private boolean changed(Primitive resource, Node node, Element operation) {
@@ -211,7 +211,7 @@ final class ConfigurationChanges {
         if (reload.reason == null) {
             reload.reason = REASON;
         }
-        int kind = Kind.ORDERED | Kind.THEN_CANCELS_FIRST;
+        int kind = OrderingFlags.ORDERED | OrderingFlags.THEN_CANCELS_FIRST;
         orderings.actionThen(reload, resource, Task.STOP, kind);
         orderings.actionThen(reload, resource, Task.DEMOTE, kind);
     }

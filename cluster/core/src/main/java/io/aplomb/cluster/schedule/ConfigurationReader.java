@@ -28,7 +28,7 @@ final class ConfigurationReader {
                         resolved,
                         now,
                         Settings.of(properties)
-                                .wherePanicIsOf(
+                                .withQuorumHistory(
                                         Settings.isTrue(cib.attribute("have-quorum"), false)
                                                 || Settings.isTrue(
                                                         cib.attribute("no-quorum-panic"), false)));

@@ -20,7 +20,7 @@ final class ConstraintReader {
     void readLocations() {
         LocationReader locations = new LocationReader(cluster, this);
         for (Element constraint : cluster.configuration("constraints").children("rsc_location")) {
-            if (isAlive(constraint)) {
+            if (isWithinLifetime(constraint)) {
                 locations.read(constraint);
             }
         }
@@ -32,7 +32,7 @@ final class ConstraintReader {
         OrderReader orders = new OrderReader(cluster, this);
         TicketReader tickets = new TicketReader(cluster, this);
         for (Element constraint : cluster.configuration("constraints").children()) {
-            if (!isAlive(constraint)) {
+            if (!isWithinLifetime(constraint)) {
                 continue;
             }
             switch (constraint.name()) {
@@ -62,7 +62,7 @@ final class ConstraintReader {
         }
     }
 
-    private boolean isAlive(Element constraint) {
+    private boolean isWithinLifetime(Element constraint) {
         for (Element lifetime : constraint.children("lifetime")) {
             for (Element rule : lifetime.children("rule")) {
                 if (!Rules.holds(rule, cluster.rules())) {
@@ -94,7 +94,7 @@ final class ConstraintReader {
     }
 
     /** Returns the resource ids of a tag or template, or null if the id is neither. */
-    @Nullable List<String> several(String id) {
+    @Nullable List<String> expandTag(String id) {
         if (resource(id) != null) {
             return null;
         }
@@ -116,8 +116,8 @@ final class ConstraintReader {
         String first = constraint.attribute(one);
         String second = other.isEmpty() ? null : constraint.attribute(other);
         boolean tagged =
-                (first != null && several(first) != null)
-                        || (second != null && several(second) != null);
+                (first != null && expandTag(first) != null)
+                        || (second != null && expandTag(second) != null);
         if (!tagged) {
             return constraint;
         }
@@ -132,7 +132,7 @@ final class ConstraintReader {
     }
 
     private Element set(Element constraint, String id, String from, String to) {
-        List<String> ids = several(id);
+        List<String> ids = expandTag(id);
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", id);
         if (ids != null) {
@@ -158,7 +158,7 @@ final class ConstraintReader {
             }
             List<Element> references = new ArrayList<>();
             for (Element reference : child.children("resource_ref")) {
-                List<String> ids = several(reference.id());
+                List<String> ids = expandTag(reference.id());
                 if (ids == null) {
                     references.add(reference);
                 } else {

@@ -41,11 +41,11 @@ public final class Decision {
         Simulation simulation = new Simulation(cluster, graph, failing);
         simulation.run();
         return new Outcome(
-                simulation.text(), simulation.cib(), simulation.told(), simulation.complete());
+                simulation.text(), simulation.cib(), simulation.displayCib(), simulation.complete());
     }
 
-    /** The result of a simulation. @param text the executed actions, in order @param cib the resulting CIB @param told the resulting CIB plus the entries that crm_simulate writes for cancelled operations; it treats them as evidence that the resource is active when it prints the status @param complete whether every action was executed */
-    public record Outcome(String text, Element cib, Element told, boolean complete) {}
+    /** The result of a simulation. @param text the executed actions, in order @param cib the resulting CIB @param displayCib the resulting CIB plus the entries that crm_simulate writes for cancelled operations; it treats them as evidence that the resource is active when it prints the status @param complete whether every action was executed */
+    public record Outcome(String text, Element cib, Element displayCib, boolean complete) {}
 
     /** Returns the placement scores and the remaining capacities, one per line. @param scores whether to include the scores @param utilization whether to include the capacities */
     public List<String> scores(boolean scores, boolean utilization) {
@@ -68,18 +68,18 @@ public final class Decision {
     }
 
     /** Returns the placement trace of each top-level resource. */
-    public List<Account> accounts() {
-        return new Accounts(cluster).all();
+    public List<PlacementTrace> placementTraces() {
+        return new PlacementTraces(cluster).all();
     }
 
     /** Returns the placement trace of a resource, or empty if there is none with that name. */
-    public Optional<Account> account(String resource) {
-        return Optional.ofNullable(new Accounts(cluster).of(resource));
+    public Optional<PlacementTrace> placementTrace(String resource) {
+        return Optional.ofNullable(new PlacementTraces(cluster).of(resource));
     }
 
     /** Returns the state of each node. */
-    public List<Account.Machine> machines() {
-        return new Accounts(cluster).machines();
+    public List<PlacementTrace.NodeState> nodeStates() {
+        return new PlacementTraces(cluster).nodeStates();
     }
 
     /** Returns whether the cluster has quorum. */

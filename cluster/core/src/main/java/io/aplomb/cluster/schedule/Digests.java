@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Detects parameter changes by comparing the digests in the operation history with the current configuration. <p>Source: Pacemaker Explained, "Operation history": {@code op-digest}, {@code op-restart-digest}. */
 final class Digests {
-    private static final Set<String> LEFT_OUT =
+    private static final Set<String> EXCLUDED =
             Set.of(
                     "id",
                     "crm_feature_set",
@@ -43,7 +43,7 @@ final class Digests {
 
     /** Returns how the parameters of the given task changed since the history entry was written. */
     Change change(Primitive resource, Node node, Element entry, String task) {
-        Change change = openChange(resource, node, entry, task);
+        Change change = rawChange(resource, node, entry, task);
         return change != Change.NONE && onlySecretsChanged(resource, node, entry)
                 ? Change.NONE
                 : change;
@@ -55,22 +55,22 @@ final class Digests {
         if (digest == null) {
             return false;
         }
-        Map<String, String> open = new TreeMap<>(Parameters.of(cluster, resource, node));
+        Map<String, String> nonSecret = new TreeMap<>(Parameters.of(cluster, resource, node));
         for (String secret : entry.attribute("op-secure-params", "").trim().split("\\s+")) {
-            open.remove(secret);
+            nonSecret.remove(secret);
         }
-        open.keySet().removeAll(LEFT_OUT);
+        nonSecret.keySet().removeAll(EXCLUDED);
         if (resource.fenceDevice) {
-            open.keySet().removeIf(name -> name.startsWith("pcmk_"));
+            nonSecret.keySet().removeIf(name -> name.startsWith("pcmk_"));
         }
-        return digest.equals(digest(open));
+        return digest.equals(digest(nonSecret));
     }
 
-    private Change openChange(Primitive resource, Node node, Element entry, String task) {
+    private Change rawChange(Primitive resource, Node node, Element entry, String task) {
         long interval = History.interval(entry);
         Map<String, String> all = parameters(resource, node, task, interval);
         String restart = entry.attribute("op-restart-digest");
-        if (restart != null && !restart.equals(digest(restarting(all, entry)))) {
+        if (restart != null && !restart.equals(digest(restartParameters(all, entry)))) {
             return Change.RESTART;
         }
         String digest = entry.attribute("op-digest");
@@ -95,7 +95,7 @@ final class Digests {
         Map<String, String> all = new TreeMap<>();
         all.putAll(Parameters.of(cluster, resource, node));
         all.putAll(ownParameters(resource, task, intervalMs));
-        all.keySet().removeIf(name -> LEFT_OUT.contains(name) || name.startsWith("CRM_meta_"));
+        all.keySet().removeIf(name -> EXCLUDED.contains(name) || name.startsWith("CRM_meta_"));
         if (intervalMs > 0) {
             all.put("CRM_meta_timeout", Long.toString(timeout(resource, node, task, intervalMs)));
         }
@@ -142,7 +142,7 @@ final class Digests {
         return millis < 0 ? 20_000 : millis;
     }
 
-    private static Map<String, String> restarting(Map<String, String> all, Element entry) {
+    private static Map<String, String> restartParameters(Map<String, String> all, Element entry) {
         String list = entry.attribute("op-force-restart");
         if (list == null) {
             return all;

@@ -27,7 +27,7 @@ final class FailCounts {
 
     /** Returns all recorded failures. */
     Failures all(Primitive resource, Node node) {
-        if (node.attributes.keySet().stream().noneMatch(FailCounts::tellsOfFailure)) {
+        if (node.attributes.keySet().stream().noneMatch(FailCounts::isFailureAttribute)) {
             return new Failures(0, 0);
         }
         int count = 0;
@@ -44,7 +44,7 @@ final class FailCounts {
         return new Failures(count, last);
     }
 
-    private static boolean tellsOfFailure(String attribute) {
+    private static boolean isFailureAttribute(String attribute) {
         return attribute.startsWith(COUNT) || attribute.startsWith(TIME);
     }
 

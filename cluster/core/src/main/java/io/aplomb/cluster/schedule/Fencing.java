@@ -30,7 +30,7 @@ final class Fencing {
             boolean delayed) {
         String wanted = operation == null ? cluster.settings.fencingAction() : operation;
         String key = "stonith-" + node.name + '-' + wanted;
-        Action action = cluster.ofCluster.get(key);
+        Action action = cluster.clusterActions.get(key);
         if (action == null) {
             action = actions.ofCluster(key, Task.FENCE, node);
             action.optional = true;

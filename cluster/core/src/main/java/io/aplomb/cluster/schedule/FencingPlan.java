@@ -20,7 +20,7 @@ final class FencingPlan {
 
     void planAll() {
         boolean anyManaged = cluster.resources.stream().anyMatch(FencingPlan::anyManaged);
-        Action ofDc = null;
+        Action dcAction = null;
         List<Action> fences = new ArrayList<>();
         List<Action> shutdowns = new ArrayList<>();
         for (Node node : List.copyOf(cluster.nodes)) {
@@ -28,36 +28,36 @@ final class FencingPlan {
                 Action fence = fencing.request(node, null, false, "node is unclean", false);
                 orderAround(fence);
                 if (node.dc) {
-                    ofDc = fence;
+                    dcAction = fence;
                 } else {
                     if (!cluster.settings.concurrentFencing() && !fences.isEmpty()) {
-                        Action.order(fences.getLast(), fence, Kind.ORDERED);
+                        Action.order(fences.getLast(), fence, OrderingFlags.ORDERED);
                     }
                     fences.add(fence);
                 }
             } else if (node.online && node.shutdown && !node.remote) {
                 Action shutdown = shutdown(node);
                 if (node.dc) {
-                    ofDc = shutdown;
+                    dcAction = shutdown;
                 } else {
                     shutdowns.add(shutdown);
                 }
             }
         }
-        if (ofDc != null) {
-            orderLast(ofDc, fences, shutdowns);
+        if (dcAction != null) {
+            orderLast(dcAction, fences, shutdowns);
         }
     }
 
     /** Orders the leader's fencing or shutdown last, to avoid an election during the transition. */
-    private void orderLast(Action ofDc, List<Action> fences, List<Action> shutdowns) {
-        if (ofDc.is(Task.SHUTDOWN)) {
-            shutdowns.reversed().forEach(shutdown -> Action.order(shutdown, ofDc, Kind.ORDERED));
+    private void orderLast(Action dcAction, List<Action> fences, List<Action> shutdowns) {
+        if (dcAction.is(Task.SHUTDOWN)) {
+            shutdowns.reversed().forEach(shutdown -> Action.order(shutdown, dcAction, OrderingFlags.ORDERED));
         }
         if (cluster.settings.concurrentFencing()) {
-            fences.reversed().forEach(fence -> Action.order(fence, ofDc, Kind.ORDERED));
+            fences.reversed().forEach(fence -> Action.order(fence, dcAction, OrderingFlags.ORDERED));
         } else if (!fences.isEmpty()) {
-            Action.order(fences.getLast(), ofDc, Kind.ORDERED);
+            Action.order(fences.getLast(), dcAction, OrderingFlags.ORDERED);
         }
     }
 
@@ -80,7 +80,7 @@ final class FencingPlan {
                             || (!resource.managed && !resource.blocked);
             if (!untouched) {
                 action.optional = false;
-                orderings.actions(action, shutdown, Kind.ORDERED | Kind.FIRST_BLOCKS);
+                orderings.actions(action, shutdown, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
             }
         }
         shutdown.meta.put("op_no_wait", "true");
@@ -104,14 +104,14 @@ final class FencingPlan {
         for (Action action : resource.actions) {
             switch (action.needs) {
                 case NOTHING -> {}
-                case FENCING -> Action.order(fence, action, Kind.ORDERED);
+                case FENCING -> Action.order(fence, action, OrderingFlags.ORDERED);
                 case QUORUM -> {
                     // The resource was never probed on the lost node, so it may be running there.
                     if (action.is(Task.START)
                             && node != null
                             && resource.allowed.containsKey(node)
                             && !isKnownOn(resource, node)) {
-                        Action.order(fence, action, Kind.ORDERED | Kind.FIRST_BLOCKS);
+                        Action.order(fence, action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
                     }
                 }
             }
@@ -132,7 +132,7 @@ final class FencingPlan {
             return;
         }
         List<Action> stops = ActionFactory.all(resource, Task.key(resource.id, Task.STOP, 0), node);
-        Action ofTop =
+        Action topStop =
                 stops.isEmpty() || !resource.needsFencing
                         ? null
                         : Notifications.first(resource.top(), Task.STOP);
@@ -140,11 +140,11 @@ final class FencingPlan {
             stop.pseudo = true;
             stop.runnable = true;
             if (resource.needsFencing) {
-                Action.order(fence, stop, Kind.PRESERVE);
-                Action.order(fence, ofTop, Kind.PRESERVE);
+                Action.order(fence, stop, OrderingFlags.PRESERVE);
+                Action.order(fence, topStop, OrderingFlags.PRESERVE);
             }
             if (resource.notify) {
-                new Notifications(cluster).tellOfFencing(resource, fence);
+                new Notifications(cluster).notifyOfFencing(resource, fence);
             }
         }
         for (Action demote :
@@ -153,7 +153,7 @@ final class FencingPlan {
                 demote.pseudo = true;
                 demote.runnable = true;
                 if (resource.needsFencing) {
-                    Action.order(fence, demote, Kind.PRESERVE | Kind.ORDERED);
+                    Action.order(fence, demote, OrderingFlags.PRESERVE | OrderingFlags.ORDERED);
                 }
             }
         }
@@ -190,7 +190,7 @@ final class FencingPlan {
         if (node != null && node.online && !node.unclean && !node.shutdown) {
             Action unfence = fencing.request(node, "on", false, reason, false);
             if (dependency != null) {
-                Action.order(unfence, dependency, Kind.ORDERED);
+                Action.order(unfence, dependency, OrderingFlags.ORDERED);
             }
         } else if (device != null) {
             for (Candidate candidate : device.allowed.values()) {

@@ -39,14 +39,14 @@ final class GraphBuilder {
             var _ = views.view(action, null);
         }
         for (String task : List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)) {
-            notifications.tell(clone, clone.notifications.get(task));
+            notifications.planNotify(clone, clone.notifications.get(task));
         }
         List.copyOf(clone.instances).forEach(this::add);
         List.copyOf(clone.actions).forEach(this::add);
     }
 
     private void add(Action action) {
-        if (action.inGraph || !belongs(action)) {
+        if (action.inGraph || !isInGraph(action)) {
             return;
         }
         action.inGraph = true;
@@ -64,7 +64,7 @@ final class GraphBuilder {
         }
         List<Action> triggers = new ArrayList<>();
         for (Action.Input input : inputs) {
-            if (belongs(action, input)) {
+            if (isInGraph(action, input)) {
                 triggers.add(input.action);
             }
         }
@@ -74,7 +74,7 @@ final class GraphBuilder {
     }
 
     /** Returns whether an action is part of this transition. */
-    static boolean belongs(Action action) {
+    static boolean isInGraph(Action action) {
         if (!action.runnable || (action.optional && !action.printAlways)) {
             return false;
         }
@@ -95,36 +95,36 @@ final class GraphBuilder {
     }
 
     private static boolean changesActions(Action.Input input) {
-        return (input.kind & ~(Kind.FIRST_IN_GRAPH | Kind.THEN_IN_GRAPH | Kind.ORDERED)) != 0;
+        return (input.kind & ~(OrderingFlags.FIRST_IN_GRAPH | OrderingFlags.THEN_IN_GRAPH | OrderingFlags.ORDERED)) != 0;
     }
 
     /** Returns whether an action must wait for an input. Disables orderings that turn out to be irrelevant. */
-    static boolean belongs(Action action, Action.Input input) {
+    static boolean isInGraph(Action action, Action.Input input) {
         Action first = input.action;
-        if (input.kind == Kind.NONE) {
+        if (input.kind == OrderingFlags.NONE) {
             return false;
         }
         if (!first.runnable) {
             if (!changesActions(input)
-                    || input.has(Kind.ONE_OR_MORE)
-                    || input.has(Kind.THEN_NEEDS_FIRST_MIGRATABLE)) {
+                    || input.has(OrderingFlags.ONE_OR_MORE)
+                    || input.has(OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE)) {
                 return false;
             }
         }
-        if (input.has(Kind.APPLY_FIRST_NON_MIGRATABLE) && first.migrateRunnable) {
+        if (input.has(OrderingFlags.APPLY_FIRST_NON_MIGRATABLE) && first.migrateRunnable) {
             return false;
         }
-        if (input.kind == Kind.ORDERED && first.migrateRunnable && first.key.endsWith("_stop_0")) {
+        if (input.kind == OrderingFlags.ORDERED && first.migrateRunnable && first.key.endsWith("_stop_0")) {
             return false;
         }
-        if (input.kind == Kind.LOAD) {
+        if (input.kind == OrderingFlags.LOAD) {
             return loadMatters(action, input);
         }
-        if (input.kind == Kind.ANTI_COLOCATION) {
+        if (input.kind == OrderingFlags.ANTI_COLOCATION) {
             boolean elsewhere =
                     first.node != null && action.node != null && first.node != action.node;
             if (elsewhere || first.optional) {
-                input.kind = Kind.NONE;
+                input.kind = OrderingFlags.NONE;
                 return false;
             }
             return true;
@@ -137,18 +137,18 @@ final class GraphBuilder {
                 && action.resource instanceof CloneSet) {
             return false;
         }
-        return !first.optional || first.printAlways || first.inGraph || belongs(first);
+        return !first.optional || first.printAlways || first.inGraph || isInGraph(first);
     }
 
     private static boolean loadMatters(Action action, Action.Input input) {
         Action first = input.action;
-        Node place =
+        Node targetNode =
                 action.resource instanceof Primitive primitive && action.is(Task.MIGRATE_TO)
                         ? primitive.assigned
                         : action.node;
         boolean migrating = action.resource != null && action.is(Task.MIGRATE_TO);
-        if (first.node != place || (!migrating && first.optional)) {
-            input.kind = Kind.NONE;
+        if (first.node != targetNode || (!migrating && first.optional)) {
+            input.kind = OrderingFlags.NONE;
             return false;
         }
         return true;
@@ -157,18 +157,18 @@ final class GraphBuilder {
     /** Returns whether an ordering closes a cycle. */
     static boolean hasLoop(Action start, Action action, Action.Input input) {
         Action first = input.action;
-        if (first.tracked || !belongs(action, input)) {
+        if (first.visiting || !isInGraph(action, input)) {
             return false;
         }
         if (first == start) {
             return true;
         }
-        first.tracked = true;
+        first.visiting = true;
         boolean found = false;
         for (Action.Input next = first.inputs; next != null && !found; next = next.next) {
             found = hasLoop(start, first, next);
         }
-        first.tracked = false;
+        first.visiting = false;
         return found;
     }
 }

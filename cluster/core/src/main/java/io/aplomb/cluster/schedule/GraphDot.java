@@ -28,10 +28,10 @@ final class GraphDot {
         for (Action action : shown) {
             Graph.Synapse step = steps.get(action);
             Set<Action> done = step == null ? Set.of() : new HashSet<>(step.inputs());
-            Set<Action> told = new HashSet<>();
+            Set<Action> emitted = new HashSet<>();
             for (Action.Input input = action.inputs; input != null; input = input.next) {
                 boolean bold = done.contains(input.action);
-                if ((bold || (all && drawn.contains(input.action))) && told.add(input.action)) {
+                if ((bold || (all && drawn.contains(input.action))) && emitted.add(input.action)) {
                     edge(input.action, action, bold, text);
                 }
             }
@@ -42,11 +42,11 @@ final class GraphDot {
     private static void node(Action action, boolean done, StringBuilder text) {
         String style = done ? "bold" : "dashed";
         String colour = done ? "green" : action.runnable ? "blue" : "red";
-        String letters = action.pseudo ? "orange" : "black";
+        String fontColour = action.pseudo ? "orange" : "black";
         text.append(name(action))
                 .append(
                         " [ style=%s color=\"%s\" fontcolor=\"%s\"]\n"
-                                .formatted(style, colour, letters));
+                                .formatted(style, colour, fontColour));
     }
 
     private static void edge(Action first, Action then, boolean bold, StringBuilder text) {

@@ -64,15 +64,15 @@ final class HistoryOwners {
             if (found != null) {
                 break;
             }
-            Set<Node> places = places(instance);
-            if (places.contains(node)) {
+            Set<Node> activeNodes = activeNodes(instance);
+            if (activeNodes.contains(node)) {
                 found = member(instance, base);
                 if (found != null && !found.runningOn.isEmpty()) {
                     // A second history on one node: the clone used to be globally unique.
                     onlyOrphans = true;
                     found = null;
                 }
-            } else if (places.isEmpty() && !onlyOrphans && idle == null && !instance.blocked) {
+            } else if (activeNodes.isEmpty() && !onlyOrphans && idle == null && !instance.blocked) {
                 idle = member(instance, base);
                 if (idle != null && idle.pendingNode != null && idle.pendingNode != node) {
                     idle = null;
@@ -92,15 +92,15 @@ final class HistoryOwners {
         return found != null ? found : member(new ResourceReader(cluster).newInstance(clone), base);
     }
 
-    private static Set<Node> places(Resource instance) {
-        Set<Node> places = instance.nodesNow();
+    private static Set<Node> activeNodes(Resource instance) {
+        Set<Node> activeNodes = instance.nodesNow();
         instance.eachPrimitive(
                 primitive -> {
                     if (primitive.pendingNode != null) {
-                        places.add(primitive.pendingNode);
+                        activeNodes.add(primitive.pendingNode);
                     }
                 });
-        return places;
+        return activeNodes;
     }
 
     private static @Nullable Primitive member(Resource instance, String base) {

@@ -48,7 +48,7 @@ final class HistoryReader {
         OperationReader reader = new OperationReader(cluster, resource, node);
         operations.forEach(reader::read);
         keepRecurring(resource, node, operations);
-        settle(resource, node, reader.onFail());
+        applyResult(resource, node, reader.onFail());
         Role target = TargetRole.of(resource);
         if (target != Role.UNKNOWN
                 && (resource.nextRole == Role.UNKNOWN || target.below(resource.nextRole))) {
@@ -103,7 +103,7 @@ final class HistoryReader {
         }
     }
 
-    private void settle(Primitive resource, Node node, OnFail found) {
+    private void applyResult(Primitive resource, Node node, OnFail found) {
         if (resource.role != Role.UNKNOWN) {
             for (Resource known = resource; known != null; known = known.parent) {
                 known.knownOn.add(node);
@@ -121,9 +121,9 @@ final class HistoryReader {
         }
         // Resources of a node that is fenced may restart elsewhere.
         OnFail onFail = node.unclean ? OnFail.IGNORE : found;
-        react(resource, node, onFail);
+        applyOnFail(resource, node, onFail);
         if (resource.role.isActive()) {
-            new Running(cluster).add(resource, node, found != OnFail.IGNORE);
+            new ActiveLocations(cluster).add(resource, node, found != OnFail.IGNORE);
             switch (onFail) {
                 case IGNORE -> {}
                 case DEMOTE, BLOCK -> resource.failed = true;
@@ -146,7 +146,7 @@ final class HistoryReader {
         }
     }
 
-    private void react(Primitive resource, Node node, OnFail onFail) {
+    private void applyOnFail(Primitive resource, Node node, OnFail onFail) {
         switch (onFail) {
             case IGNORE -> {}
             case DEMOTE -> {

@@ -90,7 +90,7 @@ final class InstanceOrder {
     private int colocated(Node node) {
         Map<Node, Candidate> scores = new LinkedHashMap<>();
         scores.put(node, new Candidate(node, node.baseScore));
-        for (Colocation colocation : clone.withOthers) {
+        for (Colocation colocation : clone.colocationsAsDependent) {
             ScoreMerge.merge(
                     colocation.primary(),
                     scores,
@@ -98,7 +98,7 @@ final class InstanceOrder {
                     colocation.score() / (float) Scores.INFINITY,
                     new ScoreMerge.Mode(false, false, false));
         }
-        for (Colocation colocation : clone.othersWith) {
+        for (Colocation colocation : clone.colocationsAsPrimary) {
             if (colocation.influence()) {
                 ScoreMerge.merge(
                         colocation.dependent(),

@@ -8,9 +8,9 @@ final class Instances {
     private Instances() {}
 
     /** Returns a resource's current or next node, or null if it has none or several. */
-    static @Nullable Node place(Resource resource, boolean now) {
-        Set<Node> places = now ? resource.nodesNow() : resource.nodesNext();
-        return places.size() == 1 ? places.iterator().next() : null;
+    static @Nullable Node singleNode(Resource resource, boolean now) {
+        Set<Node> nodes = now ? resource.nodesNow() : resource.nodesNext();
+        return nodes.size() == 1 ? nodes.iterator().next() : null;
     }
 
     static boolean anyBlocked(Resource resource) {
@@ -22,7 +22,7 @@ final class Instances {
     /** Returns the clone instance on the resource's node or, if the resource has no single node, on one of its allowed nodes. */
     static @Nullable Resource compatible(
             Cluster cluster, Resource of, CloneSet clone, Role role, boolean now) {
-        Node node = place(of, now);
+        Node node = singleNode(of, now);
         if (node != null) {
             return compatibleOn(clone, node, role, now);
         }
@@ -41,7 +41,7 @@ final class Instances {
             boolean wanted =
                     role == Role.UNKNOWN
                             || role == (now ? instance.roleNow() : instance.roleNext());
-            if (wanted && !anyBlocked(instance) && place(instance, now) == node) {
+            if (wanted && !anyBlocked(instance) && singleNode(instance, now) == node) {
                 return instance;
             }
         }
@@ -53,7 +53,7 @@ final class Instances {
         return colon < 0 ? 0 : Settings.number(instance.id.substring(colon + 1), 0);
     }
 
-    static @Nullable Candidate inTop(Resource instance, @Nullable Node node) {
+    static @Nullable Candidate topLevelCandidate(Resource instance, @Nullable Node node) {
         return node == null ? null : instance.top().allowed.get(node);
     }
 }

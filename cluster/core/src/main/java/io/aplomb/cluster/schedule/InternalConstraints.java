@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Adds the implicit orderings and colocations that follow from each resource's type. */
 final class InternalConstraints {
     private static final int THEN_FOLLOWS =
-            Kind.FIRST_BLOCKS | Kind.FIRST_IMPLIES_THEN | Kind.THEN_IN_GRAPH;
+            OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.THEN_IN_GRAPH;
 
     private final Cluster cluster;
     private final Orderings orderings;
@@ -44,48 +44,48 @@ final class InternalConstraints {
                 Task.STOP,
                 resource,
                 Task.START,
-                Kind.ORDERED | Kind.FIRST_IMPLIES_THEN | Kind.RESTART);
+                OrderingFlags.ORDERED | OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.RESTART);
         if (resource.top().promotable || resource.role.above(Role.UNPROMOTED)) {
-            orderings.tasks(resource, Task.DEMOTE, resource, Task.STOP, Kind.PROMOTED_NEEDS_FIRST);
-            orderings.tasks(resource, Task.START, resource, Task.PROMOTE, Kind.FIRST_BLOCKS);
+            orderings.tasks(resource, Task.DEMOTE, resource, Task.STOP, OrderingFlags.PROMOTED_NEEDS_FIRST);
+            orderings.tasks(resource, Task.START, resource, Task.PROMOTE, OrderingFlags.FIRST_BLOCKS);
         }
         orderings.tasks(
                 resource,
                 Task.HISTORY_DELETE,
                 resource,
                 Task.MONITOR,
-                Kind.SAME_NODE | Kind.THEN_CANCELS_FIRST);
+                OrderingFlags.SAME_NODE | OrderingFlags.THEN_CANCELS_FIRST);
         List<Node> nodes = new ArrayList<>(resource.allowed.keySet());
         nodes.sort(NodeNames.BY_NAME);
         if (!resource.fenceDevice && cluster.unfencing && resource.needsUnfencing) {
             nodes.forEach(node -> orderAroundUnfencing(resource, node));
         }
-        if (!resource.utilization.isEmpty() && Utilization.counts(cluster)) {
+        if (!resource.utilization.isEmpty() && Utilization.isEnabled(cluster)) {
             orderByLoad(resource, nodes);
         }
     }
 
     private void orderAroundUnfencing(Primitive resource, Node node) {
         Action unfence = fencing.request(node, "on", true, null, false);
-        orderings.taskThen(resource, Task.STOP, unfence, Kind.ORDERED | Kind.SAME_NODE);
+        orderings.taskThen(resource, Task.STOP, unfence, OrderingFlags.ORDERED | OrderingFlags.SAME_NODE);
         orderings.actionThen(
-                unfence, resource, Task.START, Kind.IMPLIES_THEN_ON_NODE | Kind.SAME_NODE);
+                unfence, resource, Task.START, OrderingFlags.IMPLIES_THEN_ON_NODE | OrderingFlags.SAME_NODE);
     }
 
     /** Orders starts on a node after the stops that free its capacity. */
     private void orderByLoad(Primitive resource, List<Node> nodes) {
         for (Node node : resource.runningOn) {
-            orderings.taskThen(resource, Task.STOP, loadStopped(node), Kind.LOAD);
+            orderings.taskThen(resource, Task.STOP, loadStopped(node), OrderingFlags.LOAD);
         }
         for (Node node : nodes) {
             Action stopped = loadStopped(node);
-            orderings.actionThen(stopped, resource, Task.START, Kind.LOAD);
-            orderings.actionThen(stopped, resource, Task.MIGRATE_TO, Kind.LOAD);
+            orderings.actionThen(stopped, resource, Task.START, OrderingFlags.LOAD);
+            orderings.actionThen(stopped, resource, Task.MIGRATE_TO, OrderingFlags.LOAD);
         }
     }
 
     private Action loadStopped(Node node) {
-        Action action = actions.momentOfCluster("load_stopped_" + node.name);
+        Action action = actions.clusterPseudoAction("load_stopped_" + node.name);
         if (action.node == null) {
             action.node = node;
             action.optional = false;
@@ -94,9 +94,9 @@ final class InternalConstraints {
     }
 
     private void addGroup(Group group) {
-        orderings.tasks(group, Task.STOP, group, Task.STOPPED, Kind.FIRST_BLOCKS);
-        orderings.tasks(group, Task.STOPPED, group, Task.START, Kind.ORDERED);
-        orderings.tasks(group, Task.START, group, Task.STARTED, Kind.FIRST_BLOCKS);
+        orderings.tasks(group, Task.STOP, group, Task.STOPPED, OrderingFlags.FIRST_BLOCKS);
+        orderings.tasks(group, Task.STOPPED, group, Task.START, OrderingFlags.ORDERED);
+        orderings.tasks(group, Task.START, group, Task.STARTED, OrderingFlags.FIRST_BLOCKS);
         Primitive previous = null;
         Primitive lastActive = null;
         for (Primitive member : group.members) {
@@ -106,7 +106,7 @@ final class InternalConstraints {
                         && previous != null
                         && previous.runningOn.isEmpty()
                         && lastActive != null) {
-                    orderings.stops(member, lastActive, Kind.ORDERED);
+                    orderings.stops(member, lastActive, OrderingFlags.ORDERED);
                 }
                 lastActive = member;
             }
@@ -116,12 +116,12 @@ final class InternalConstraints {
 
     private void addMember(Group group, Primitive member, @Nullable Primitive previous) {
         addPrimitive(member);
-        int down = Kind.FIRST_IN_GRAPH;
-        int afterDown = Kind.THEN_IN_GRAPH;
+        int down = OrderingFlags.FIRST_IN_GRAPH;
+        int afterDown = OrderingFlags.THEN_IN_GRAPH;
         if (previous == null) {
             if (group.ordered) {
-                down |= Kind.ORDERED;
-                afterDown = Kind.FIRST_IMPLIES_THEN;
+                down |= OrderingFlags.ORDERED;
+                afterDown = OrderingFlags.FIRST_IMPLIES_THEN;
             }
         } else if (group.colocated) {
             Colocations.add(
@@ -141,41 +141,41 @@ final class InternalConstraints {
             orderings.tasks(group, Task.DEMOTE, member, Task.DEMOTE, down);
             orderings.tasks(member, Task.DEMOTE, group, Task.DEMOTED, afterDown);
             orderings.tasks(member, Task.PROMOTE, group, Task.PROMOTED, THEN_FOLLOWS);
-            orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, Kind.FIRST_IN_GRAPH);
+            orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, OrderingFlags.FIRST_IN_GRAPH);
         }
         orderings.stops(group, member, down);
         orderings.tasks(member, Task.STOP, group, Task.STOPPED, afterDown);
-        orderings.starts(group, member, Kind.FIRST_IN_GRAPH);
+        orderings.starts(group, member, OrderingFlags.FIRST_IN_GRAPH);
         orderings.tasks(member, Task.START, group, Task.STARTED, THEN_FOLLOWS);
         if (!group.ordered) {
-            int together = Kind.FIRST_IMPLIES_THEN | Kind.FIRST_BLOCKS | Kind.FIRST_IN_GRAPH;
+            int together = OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IN_GRAPH;
             orderings.starts(group, member, together);
             if (promotable) {
                 orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, together);
             }
         } else if (previous != null) {
-            int next = Kind.FIRST_IMPLIES_THEN | Kind.FIRST_BLOCKS;
+            int next = OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS;
             orderings.starts(previous, member, next);
-            orderings.stops(member, previous, Kind.ORDERED | Kind.RESTART);
+            orderings.stops(member, previous, OrderingFlags.ORDERED | OrderingFlags.RESTART);
             if (promotable) {
                 orderings.tasks(previous, Task.PROMOTE, member, Task.PROMOTE, next);
-                orderings.tasks(member, Task.DEMOTE, previous, Task.DEMOTE, Kind.ORDERED);
+                orderings.tasks(member, Task.DEMOTE, previous, Task.DEMOTE, OrderingFlags.ORDERED);
             }
         } else {
-            orderings.starts(group, member, Kind.NONE);
+            orderings.starts(group, member, OrderingFlags.NONE);
             if (promotable) {
-                orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, Kind.NONE);
+                orderings.tasks(group, Task.PROMOTE, member, Task.PROMOTE, OrderingFlags.NONE);
             }
         }
     }
 
     private void addClone(CloneSet clone) {
-        orderings.tasks(clone, Task.STOPPED, clone, Task.START, Kind.ORDERED);
-        orderings.tasks(clone, Task.START, clone, Task.STARTED, Kind.FIRST_BLOCKS);
-        orderings.tasks(clone, Task.STOP, clone, Task.STOPPED, Kind.FIRST_BLOCKS);
+        orderings.tasks(clone, Task.STOPPED, clone, Task.START, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.START, clone, Task.STARTED, OrderingFlags.FIRST_BLOCKS);
+        orderings.tasks(clone, Task.STOP, clone, Task.STOPPED, OrderingFlags.FIRST_BLOCKS);
         if (clone.promotable) {
-            orderings.tasks(clone, Task.DEMOTED, clone, Task.STOP, Kind.ORDERED);
-            orderings.tasks(clone, Task.STARTED, clone, Task.PROMOTE, Kind.FIRST_BLOCKS);
+            orderings.tasks(clone, Task.DEMOTED, clone, Task.STOP, OrderingFlags.ORDERED);
+            orderings.tasks(clone, Task.STARTED, clone, Task.PROMOTE, OrderingFlags.FIRST_BLOCKS);
         }
         if (clone.ordered) {
             clone.instances.sort(Comparator.comparingInt(Instances::number));
@@ -183,15 +183,15 @@ final class InternalConstraints {
         Resource previous = null;
         for (Resource instance : clone.instances) {
             add(instance);
-            orderings.starts(clone, instance, Kind.FIRST_BLOCKS | Kind.FIRST_IN_GRAPH);
-            orderings.tasks(instance, Task.START, clone, Task.STARTED, Kind.THEN_IN_GRAPH);
+            orderings.starts(clone, instance, OrderingFlags.FIRST_BLOCKS | OrderingFlags.FIRST_IN_GRAPH);
+            orderings.tasks(instance, Task.START, clone, Task.STARTED, OrderingFlags.THEN_IN_GRAPH);
             if (clone.ordered && previous != null) {
-                orderings.starts(previous, instance, Kind.ORDERED);
+                orderings.starts(previous, instance, OrderingFlags.ORDERED);
             }
-            orderings.stops(clone, instance, Kind.FIRST_IN_GRAPH);
-            orderings.tasks(instance, Task.STOP, clone, Task.STOPPED, Kind.THEN_IN_GRAPH);
+            orderings.stops(clone, instance, OrderingFlags.FIRST_IN_GRAPH);
+            orderings.tasks(instance, Task.STOP, clone, Task.STOPPED, OrderingFlags.THEN_IN_GRAPH);
             if (clone.ordered && previous != null) {
-                orderings.stops(instance, previous, Kind.ORDERED);
+                orderings.stops(instance, previous, OrderingFlags.ORDERED);
             }
             previous = instance;
         }
@@ -201,24 +201,24 @@ final class InternalConstraints {
     }
 
     private void addPromotable(CloneSet clone) {
-        orderings.tasks(clone, Task.STOPPED, clone, Task.START, Kind.ORDERED);
-        orderings.tasks(clone, Task.STOPPED, clone, Task.PROMOTE, Kind.ORDERED);
-        orderings.tasks(clone, Task.STARTED, clone, Task.PROMOTE, Kind.ORDERED);
-        orderings.tasks(clone, Task.DEMOTED, clone, Task.START, Kind.ORDERED);
-        orderings.tasks(clone, Task.DEMOTED, clone, Task.STOP, Kind.ORDERED);
-        orderings.tasks(clone, Task.DEMOTED, clone, Task.PROMOTE, Kind.ORDERED);
+        orderings.tasks(clone, Task.STOPPED, clone, Task.START, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.STOPPED, clone, Task.PROMOTE, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.STARTED, clone, Task.PROMOTE, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.DEMOTED, clone, Task.START, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.DEMOTED, clone, Task.STOP, OrderingFlags.ORDERED);
+        orderings.tasks(clone, Task.DEMOTED, clone, Task.PROMOTE, OrderingFlags.ORDERED);
         Resource previous = null;
         for (Resource instance : clone.instances) {
-            orderings.tasks(instance, Task.DEMOTE, instance, Task.PROMOTE, Kind.ORDERED);
-            orderings.tasks(clone, Task.PROMOTE, instance, Task.PROMOTE, Kind.ORDERED);
-            orderings.tasks(instance, Task.PROMOTE, clone, Task.PROMOTED, Kind.ORDERED);
+            orderings.tasks(instance, Task.DEMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
+            orderings.tasks(clone, Task.PROMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
+            orderings.tasks(instance, Task.PROMOTE, clone, Task.PROMOTED, OrderingFlags.ORDERED);
             if (clone.ordered && previous != null) {
-                orderings.tasks(previous, Task.PROMOTE, instance, Task.PROMOTE, Kind.ORDERED);
+                orderings.tasks(previous, Task.PROMOTE, instance, Task.PROMOTE, OrderingFlags.ORDERED);
             }
-            orderings.tasks(clone, Task.DEMOTE, instance, Task.DEMOTE, Kind.FIRST_IN_GRAPH);
-            orderings.tasks(instance, Task.DEMOTE, clone, Task.DEMOTED, Kind.THEN_IN_GRAPH);
+            orderings.tasks(clone, Task.DEMOTE, instance, Task.DEMOTE, OrderingFlags.FIRST_IN_GRAPH);
+            orderings.tasks(instance, Task.DEMOTE, clone, Task.DEMOTED, OrderingFlags.THEN_IN_GRAPH);
             if (clone.ordered && previous != null) {
-                orderings.tasks(instance, Task.DEMOTE, previous, Task.DEMOTE, Kind.ORDERED);
+                orderings.tasks(instance, Task.DEMOTE, previous, Task.DEMOTE, OrderingFlags.ORDERED);
             }
             previous = instance;
         }

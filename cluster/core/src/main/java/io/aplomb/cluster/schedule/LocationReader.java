@@ -30,8 +30,8 @@ final class LocationReader {
         if (pattern != null) {
             readPattern(constraint, pattern);
         } else if (id != null) {
-            List<String> several = names.several(id);
-            for (String each : several == null ? List.of(id) : several) {
+            List<String> expanded = names.expandTag(id);
+            for (String each : expanded == null ? List.of(id) : expanded) {
                 readFor(constraint, names.resource(each), List.of());
             }
         } else {

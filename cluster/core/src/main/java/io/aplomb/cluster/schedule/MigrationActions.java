@@ -11,24 +11,24 @@ final class MigrationActions {
     }
 
     void plan(Primitive resource, Node source, Node target) {
-        boolean begun = resource.migrationTarget != null;
+        boolean inProgress = resource.migrationTarget != null;
         Action start = actions.start(resource, target, true);
         Action stop = actions.stop(resource, source, true);
-        Action send = begun ? null : actions.once(resource, Task.MIGRATE_TO, source, true);
+        Action send = inProgress ? null : actions.once(resource, Task.MIGRATE_TO, source, true);
         Action receive = actions.once(resource, Task.MIGRATE_FROM, target, true);
         start.migrateRunnable = true;
         stop.migrateRunnable = true;
         // The start only marks that the resource is now on the target.
         start.pseudo = true;
         receive.migrateRunnable = true;
-        int onlyIfMigrating = Kind.ORDERED | Kind.THEN_NEEDS_FIRST_MIGRATABLE;
+        int onlyIfMigrating = OrderingFlags.ORDERED | OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE;
         if (send == null) {
             receive.needs = start.needs;
-            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_FROM, Kind.ORDERED);
+            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_FROM, OrderingFlags.ORDERED);
         } else {
             send.migrateRunnable = true;
             send.needs = start.needs;
-            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_TO, Kind.ORDERED);
+            orderings.tasks(resource, Task.MONITOR, resource, Task.MIGRATE_TO, OrderingFlags.ORDERED);
             orderings.tasks(
                     resource, Task.MIGRATE_TO, resource, Task.MIGRATE_FROM, onlyIfMigrating);
             describe(send, source, target);
@@ -39,7 +39,7 @@ final class MigrationActions {
                 Task.MIGRATE_FROM,
                 resource,
                 Task.START,
-                onlyIfMigrating | Kind.PSEUDO_THEN);
+                onlyIfMigrating | OrderingFlags.PSEUDO_THEN);
         describe(receive, source, target);
     }
 

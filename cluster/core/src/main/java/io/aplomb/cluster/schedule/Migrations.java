@@ -33,7 +33,7 @@ final class Migrations {
         if (receiving != null && newerOnSource) {
             return;
         }
-        boolean newerOnTarget = overtaken(target, sending, receiving);
+        boolean newerOnTarget = isSuperseded(target, sending, receiving);
         if (newerOnSource && newerOnTarget) {
             return;
         }
@@ -49,7 +49,7 @@ final class Migrations {
         boolean activeOnTarget = !newerOnTarget && targetNode != null && targetNode.online;
         if (status != -1) {
             if (activeOnTarget && targetNode != null) {
-                new Running(cluster).add(resource, targetNode, true);
+                new ActiveLocations(cluster).add(resource, targetNode, true);
             } else {
                 mustRecover();
             }
@@ -61,7 +61,7 @@ final class Migrations {
         }
         if (activeOnTarget && targetNode != null) {
             Node sourceNode = byName(source);
-            new Running(cluster).add(resource, targetNode, false);
+            new ActiveLocations(cluster).add(resource, targetNode, false);
             if (sourceNode != null && sourceNode.online) {
                 resource.migrationTarget = targetNode;
                 resource.migrationSource = sourceNode;
@@ -86,10 +86,10 @@ final class Migrations {
         }
         resource.role = Role.STARTED;
         Element receiving = find(target, Task.MIGRATE_FROM, "migrate_source", source, 0);
-        if (!isUnknownOn(target) && !overtaken(target, sending, receiving)) {
+        if (!isUnknownOn(target) && !isSuperseded(target, sending, receiving)) {
             Node targetNode = byName(target);
             if (targetNode != null && targetNode.online) {
-                new Running(cluster).add(resource, targetNode, false);
+                new ActiveLocations(cluster).add(resource, targetNode, false);
             }
         } else if (!changedAfter(source, sending, true)) {
             resource.danglingMigrations.add(node);
@@ -105,10 +105,10 @@ final class Migrations {
         }
         resource.role = Role.STARTED;
         Element sending = find(source, Task.MIGRATE_TO, "migrate_target", target, 0);
-        if (!isUnknownOn(source) && !overtaken(source, sending, receiving)) {
+        if (!isUnknownOn(source) && !isSuperseded(source, sending, receiving)) {
             Node sourceNode = byName(source);
             if (sourceNode != null && sourceNode.online) {
-                new Running(cluster).add(resource, sourceNode, true);
+                new ActiveLocations(cluster).add(resource, sourceNode, true);
             }
         }
     }
@@ -149,7 +149,7 @@ final class Migrations {
     }
 
     /** Returns whether the node has a history entry newer than the migration. */
-    private boolean overtaken(
+    private boolean isSuperseded(
             String nodeName, @Nullable Element sending, @Nullable Element receiving) {
         Element any = receiving != null ? receiving : sending;
         if (any == null) {

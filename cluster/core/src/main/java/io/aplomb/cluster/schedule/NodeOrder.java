@@ -22,7 +22,7 @@ final class NodeOrder {
         String strategy = cluster.settings.placementStrategy();
         if (!strategy.equals("minimal")) {
             if (strategy.equals("balanced")) {
-                order = order.thenComparing((a, b) -> Utilization.compareRoom(b.node, a.node));
+                order = order.thenComparing((a, b) -> Utilization.compareCapacity(b.node, a.node));
             }
             order =
                     order.thenComparingInt(candidate -> candidate.node.assigned.size())

@@ -13,13 +13,13 @@ final class Notification {
     @Nullable Action afterDone;
 
     /** The number of instances that perform each task. */
-    final Map<String, Integer> doing = new LinkedHashMap<>();
+    final Map<String, Integer> instanceCounts = new LinkedHashMap<>();
 
     Notification(String task) {
         this.task = task;
     }
 
-    boolean anybodyDoes(String wanted) {
-        return doing.getOrDefault(wanted, 0) > 0;
+    boolean anyInstancePerforms(String wanted) {
+        return instanceCounts.getOrDefault(wanted, 0) > 0;
     }
 }

@@ -14,64 +14,64 @@ final class Notifications {
     }
 
     /** Creates the pseudo-actions around a task, or returns null if the clone has notifications disabled. */
-    @Nullable Notification moments(
+    @Nullable Notification createPseudoActions(
             Resource clone, String task, @Nullable Action action, @Nullable Action complete) {
         if (!clone.notify) {
             return null;
         }
         Notification notification = new Notification(task);
         if (action != null) {
-            Action before = moment(clone, action, Task.NOTIFY, "pre", task);
-            Action done = moment(clone, action, DONE, "confirmed-pre", task);
+            Action before = pseudoAction(clone, action, Task.NOTIFY, "pre", task);
+            Action done = pseudoAction(clone, action, DONE, "confirmed-pre", task);
             before.runnable = true;
             done.runnable = true;
-            Action.order(before, done, Kind.ORDERED);
-            Action.order(done, action, Kind.ORDERED);
+            Action.order(before, done, OrderingFlags.ORDERED);
+            Action.order(done, action, OrderingFlags.ORDERED);
             notification.before = before;
             notification.beforeDone = done;
         }
         if (complete != null) {
-            Action after = moment(clone, complete, Task.NOTIFY, "post", task);
-            Action done = moment(clone, complete, DONE, "confirmed-post", task);
+            Action after = pseudoAction(clone, complete, Task.NOTIFY, "post", task);
+            Action done = pseudoAction(clone, complete, DONE, "confirmed-post", task);
             after.priority = Scores.INFINITY;
             done.priority = Scores.INFINITY;
             after.runnable = complete.runnable;
             done.runnable = complete.runnable;
-            Action.order(complete, after, Kind.FIRST_IMPLIES_THEN);
-            Action.order(after, done, Kind.FIRST_IMPLIES_THEN);
+            Action.order(complete, after, OrderingFlags.FIRST_IMPLIES_THEN);
+            Action.order(after, done, OrderingFlags.FIRST_IMPLIES_THEN);
             notification.after = after;
             notification.afterDone = done;
         }
         if (action != null && complete != null) {
-            Action.order(notification.beforeDone, notification.after, Kind.ORDERED);
+            Action.order(notification.beforeDone, notification.after, OrderingFlags.ORDERED);
         }
         return notification;
     }
 
-    private Action moment(
+    private Action pseudoAction(
             Resource clone, Action about, String task, String type, String operation) {
-        Action moment =
+        Action pseudoAction =
                 actions.of(
                         clone,
                         Task.notifyKey(clone.id, type, about.task),
                         task,
                         null,
                         about.optional);
-        moment.pseudo = true;
-        moment.meta.put("notify_key_type", type);
-        moment.meta.put("notify_key_operation", about.task);
-        moment.meta.put("notify_type", type.startsWith("confirmed-") ? type.substring(10) : type);
-        moment.meta.put("notify_operation", operation);
-        return moment;
+        pseudoAction.pseudo = true;
+        pseudoAction.meta.put("notify_key_type", type);
+        pseudoAction.meta.put("notify_key_operation", about.task);
+        pseudoAction.meta.put("notify_type", type.startsWith("confirmed-") ? type.substring(10) : type);
+        pseudoAction.meta.put("notify_operation", operation);
+        return pseudoAction;
     }
 
     /** Plans the notify actions of the instances, once their own actions are known. */
-    void tell(Resource clone, @Nullable Notification notification) {
+    void planNotify(Resource clone, @Nullable Notification notification) {
         if (notification == null) {
             return;
         }
         clone.eachPrimitive(instance -> collect(instance, notification));
-        boolean needed = notification.anybodyDoes(notification.task);
+        boolean needed = notification.anyInstancePerforms(notification.task);
         if (needed && notification.before != null && notification.beforeDone != null) {
             notification.before.optional = false;
             notification.beforeDone.optional = false;
@@ -80,14 +80,14 @@ final class Notifications {
             notification.after.optional = false;
             notification.afterDone.optional = false;
         }
-        clone.eachPrimitive(instance -> tellInstance(instance, notification));
+        clone.eachPrimitive(instance -> notifyInstance(instance, notification));
     }
 
     /** Notifies the other instances that the instance on a fenced node has stopped. */
-    void tellOfFencing(Resource instance, Action fencing) {
-        Notification notification = moments(instance, Task.STOP, null, fencing);
+    void notifyOfFencing(Resource instance, Action fencing) {
+        Notification notification = createPseudoActions(instance, Task.STOP, null, fencing);
         if (notification != null) {
-            instance.top().eachPrimitive(each -> tellInstance(each, notification));
+            instance.top().eachPrimitive(each -> notifyInstance(each, notification));
         }
     }
 
@@ -98,48 +98,48 @@ final class Notifications {
             }
             boolean stoppedByFencing = action.is(Task.STOP) && action.node.unclean;
             if (stoppedByFencing || action.runnable) {
-                notification.doing.merge(action.task, 1, Integer::sum);
+                notification.instanceCounts.merge(action.task, 1, Integer::sum);
             }
         }
     }
 
-    private void tellInstance(Primitive instance, Notification notification) {
+    private void notifyInstance(Primitive instance, Notification notification) {
         String task = notification.task;
-        if (!task.equals(Task.STOP) && !notification.anybodyDoes(task)) {
+        if (!task.equals(Task.STOP) && !notification.anyInstancePerforms(task)) {
             return;
         }
         boolean down = task.equals(Task.STOP) || task.equals(Task.DEMOTE);
         if (down && instance.role != Role.STOPPED) {
-            tellOfGoingDown(instance, notification);
+            notifyOfStopOrDemote(instance, notification);
         }
         if (!down && instance.nextRole != Role.STOPPED) {
-            tellOfComingUp(instance, notification);
+            notifyOfStartOrPromote(instance, notification);
         }
     }
 
-    private void tellOfGoingDown(Primitive instance, Notification notification) {
+    private void notifyOfStopOrDemote(Primitive instance, Notification notification) {
         Action stop = first(instance, Task.STOP);
         for (Node node : instance.runningOn) {
             if (stop != null && stop.pseudo && node.unclean) {
                 continue;
             }
-            var _ = tell(instance, node, notification.before, notification.beforeDone);
+            var _ = planNotify(instance, node, notification.before, notification.beforeDone);
             if (notification.task.equals(Task.DEMOTE) || stop == null || stop.optional) {
-                tellAfter(instance, node, notification);
+                planPostNotify(instance, node, notification);
             }
         }
     }
 
-    private void tellOfComingUp(Primitive instance, Notification notification) {
+    private void notifyOfStartOrPromote(Primitive instance, Notification notification) {
         Node node = instance.assigned;
         if (node == null) {
             return;
         }
         Action start = first(instance, Task.START);
         if (!notification.task.equals(Task.START) || start == null || start.optional) {
-            var _ = tell(instance, node, notification.before, notification.beforeDone);
+            var _ = planNotify(instance, node, notification.before, notification.beforeDone);
         }
-        tellAfter(instance, node, notification);
+        planPostNotify(instance, node, notification);
     }
 
     static @Nullable Action first(Resource resource, String task) {
@@ -151,29 +151,29 @@ final class Notifications {
         return null;
     }
 
-    private @Nullable Action tell(
-            Primitive instance, Node node, @Nullable Action moment, @Nullable Action done) {
-        if (moment == null || done == null || !node.online || !moment.runnable) {
+    private @Nullable Action planNotify(
+            Primitive instance, Node node, @Nullable Action pseudoAction, @Nullable Action done) {
+        if (pseudoAction == null || done == null || !node.online || !pseudoAction.runnable) {
             return null;
         }
-        String type = moment.meta.getOrDefault("notify_type", "");
-        String operation = moment.meta.getOrDefault("notify_operation", "");
+        String type = pseudoAction.meta.getOrDefault("notify_type", "");
+        String operation = pseudoAction.meta.getOrDefault("notify_operation", "");
         Action notify =
                 actions.of(
                         instance,
                         Task.notifyKey(instance.id, type, operation),
-                        moment.task,
+                        pseudoAction.task,
                         node,
-                        moment.optional);
+                        pseudoAction.optional);
         notify.meta.put("notify_type", type);
         notify.meta.put("notify_operation", operation);
-        Action.order(moment, notify, Kind.ORDERED);
-        Action.order(notify, done, Kind.ORDERED);
+        Action.order(pseudoAction, notify, OrderingFlags.ORDERED);
+        Action.order(notify, done, OrderingFlags.ORDERED);
         return notify;
     }
 
-    private void tellAfter(Primitive instance, Node node, Notification notification) {
-        Action notify = tell(instance, node, notification.after, notification.afterDone);
+    private void planPostNotify(Primitive instance, Node node, Notification notification) {
+        Action notify = planNotify(instance, node, notification.after, notification.afterDone);
         if (notify != null) {
             notify.priority = Scores.INFINITY;
         }
@@ -182,7 +182,7 @@ final class Notifications {
         }
         for (Action action : instance.actions) {
             if (action.intervalMs > 0 && !action.is(Task.CANCEL)) {
-                Action.order(notification.afterDone, action, Kind.ORDERED);
+                Action.order(notification.afterDone, action, OrderingFlags.ORDERED);
             }
         }
     }

@@ -18,18 +18,18 @@ final class NotifyLists {
     private NotifyLists() {}
 
     static Map<String, String> of(Cluster cluster, CloneSet clone) {
-        NotifyLists made = new NotifyLists();
-        clone.eachPrimitive(made.instances::add);
+        NotifyLists result = new NotifyLists();
+        clone.eachPrimitive(result.instances::add);
         for (String task : List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE)) {
-            made.addDoing(task);
+            result.addByTask(task);
         }
-        made.addBeing("active", each -> each.role == Role.STARTED || each.role == Role.UNPROMOTED);
-        made.addBeing("inactive", each -> each.role == Role.STOPPED);
+        result.addByRole("active", each -> each.role == Role.STARTED || each.role == Role.UNPROMOTED);
+        result.addByRole("inactive", each -> each.role == Role.STOPPED);
         for (String name : List.of("unpromoted", "slave")) {
-            made.addBeing(name, each -> each.role == Role.UNPROMOTED);
+            result.addByRole(name, each -> each.role == Role.UNPROMOTED);
         }
         for (String name : List.of("promoted", "master")) {
-            made.addBeing(name, each -> each.role == Role.PROMOTED);
+            result.addByRole(name, each -> each.role == Role.PROMOTED);
         }
         Set<String> available = new LinkedHashSet<>();
         for (Node node : cluster.nodes) {
@@ -37,41 +37,41 @@ final class NotifyLists {
                 available.add(node.name);
             }
         }
-        made.lists.put(PREFIX + "available_uname", String.join(" ", available));
+        result.lists.put(PREFIX + "available_uname", String.join(" ", available));
         Set<String> all = new LinkedHashSet<>();
         cluster.nodes.forEach(node -> all.add(node.name));
-        made.lists.put(PREFIX + "all_uname", String.join(" ", all));
-        return made.lists;
+        result.lists.put(PREFIX + "all_uname", String.join(" ", all));
+        return result.lists;
     }
 
-    private void addDoing(String task) {
-        List<String> who = new ArrayList<>();
-        List<String> where = new ArrayList<>();
+    private void addByTask(String task) {
+        List<String> resourceIds = new ArrayList<>();
+        List<String> nodeNames = new ArrayList<>();
         for (Primitive instance : instances) {
             for (Action action : instance.actions) {
                 if (action.is(task) && !action.optional && action.node != null) {
-                    who.add(instance.id);
-                    where.add(action.node.name);
+                    resourceIds.add(instance.id);
+                    nodeNames.add(action.node.name);
                 }
             }
         }
-        put(task, who, where);
+        put(task, resourceIds, nodeNames);
     }
 
-    private void addBeing(String name, Predicate<Primitive> wanted) {
-        List<String> who = new ArrayList<>();
-        List<String> where = new ArrayList<>();
+    private void addByRole(String name, Predicate<Primitive> wanted) {
+        List<String> resourceIds = new ArrayList<>();
+        List<String> nodeNames = new ArrayList<>();
         for (Primitive instance : instances) {
             if (wanted.test(instance)) {
-                who.add(instance.id);
-                where.add(instance.runningOn.isEmpty() ? "" : instance.runningOn.getFirst().name);
+                resourceIds.add(instance.id);
+                nodeNames.add(instance.runningOn.isEmpty() ? "" : instance.runningOn.getFirst().name);
             }
         }
-        put(name, who, where);
+        put(name, resourceIds, nodeNames);
     }
 
-    private void put(String name, List<String> who, List<String> where) {
-        lists.put(PREFIX + name + "_resource", String.join(" ", who));
-        lists.put(PREFIX + name + "_uname", String.join(" ", where).trim());
+    private void put(String name, List<String> resourceIds, List<String> nodeNames) {
+        lists.put(PREFIX + name + "_resource", String.join(" ", resourceIds));
+        lists.put(PREFIX + name + "_uname", String.join(" ", nodeNames).trim());
     }
 }

@@ -20,7 +20,7 @@ final class OperationReader {
     static final int RC_DEGRADED_PROMOTED = 191;
 
     /** Operations that do not affect a resource's state. */
-    private static final Set<String> IDLE = Set.of(Task.NOTIFY, "meta-data");
+    private static final Set<String> IGNORED_TASKS = Set.of(Task.NOTIFY, "meta-data");
 
     private final Cluster cluster;
     private final Primitive resource;
@@ -58,7 +58,7 @@ final class OperationReader {
 
     void read(Element entry) {
         String task = History.task(entry);
-        if (IDLE.contains(task) || task.isEmpty() || entry.id().isEmpty()) {
+        if (IGNORED_TASKS.contains(task) || task.isEmpty() || entry.id().isEmpty()) {
             return;
         }
         int rc = effectiveRc(History.number(entry, "rc-code", RC_OK));
@@ -87,15 +87,15 @@ final class OperationReader {
                 if (actionFor(entry).onFail == OnFail.IGNORE) {
                     onFail = OnFail.MIGRATE;
                 }
-                cluster.prefer(resource.banned(), node, -Scores.INFINITY);
+                cluster.prefer(resource.banTarget(), node, -Scores.INFINITY);
                 failed(entry, rc);
             }
             case FAILED, NOT_SUPPORTED, FAILED_HERE, FAILED_EVERYWHERE ->
-                    failedSomehow(entry, rc, expected, outcome);
+                    handleFailure(entry, rc, expected, outcome);
         }
     }
 
-    private void failedSomehow(Element entry, int rc, int expected, Outcome outcome) {
+    private void handleFailure(Element entry, int rc, int expected, Outcome outcome) {
         if (actionFor(entry).onFail == OnFail.IGNORE) {
             succeeded(entry, expected);
             resource.failureIgnored = true;
@@ -104,9 +104,9 @@ final class OperationReader {
         }
         failed(entry, rc);
         if (outcome == Outcome.FAILED_HERE) {
-            cluster.prefer(resource.banned(), node, -Scores.INFINITY);
+            cluster.prefer(resource.banTarget(), node, -Scores.INFINITY);
         } else if (outcome == Outcome.FAILED_EVERYWHERE) {
-            cluster.preferEverywhere(resource.banned(), -Scores.INFINITY);
+            cluster.preferEverywhere(resource.banTarget(), -Scores.INFINITY);
         }
     }
 
@@ -125,7 +125,7 @@ final class OperationReader {
 
     private Outcome outcome(Element entry, int rc, int expected, boolean expired) {
         int status = History.number(entry, "op-status", -2);
-        Outcome told =
+        Outcome byStatus =
                 switch (status) {
                     case -1 -> Outcome.PENDING;
                     case 0, 4 -> Outcome.DONE;
@@ -136,7 +136,7 @@ final class OperationReader {
                     default -> Outcome.FAILED;
                 };
         if (status != 0 && status != 4) {
-            return told;
+            return byStatus;
         }
         boolean probe = History.isProbe(entry);
         Outcome outcome = expected < 0 || rc == expected ? Outcome.DONE : Outcome.FAILED;
@@ -168,11 +168,11 @@ final class OperationReader {
                 if (History.interval(entry) > 0) {
                     yield Outcome.NOT_SUPPORTED;
                 }
-                blockIfHopeless(entry, expired);
+                blockIfUnstoppable(entry, expired);
                 yield Outcome.FAILED_HERE;
             }
             case RC_NOT_INSTALLED, RC_INVALID, RC_NO_PRIVILEGE -> {
-                blockIfHopeless(entry, expired);
+                blockIfUnstoppable(entry, expired);
                 yield Outcome.FAILED_HERE;
             }
             default -> outcome == Outcome.DONE ? Outcome.FAILED : outcome;
@@ -180,7 +180,7 @@ final class OperationReader {
     }
 
     /** Blocks a resource that failed to stop on a node that cannot be fenced. */
-    private void blockIfHopeless(Element entry, boolean expired) {
+    private void blockIfUnstoppable(Element entry, boolean expired) {
         if (!expired && History.task(entry).equals(Task.STOP) && !cluster.canFence(node)) {
             resource.managed = false;
             resource.blocked = true;
@@ -198,12 +198,12 @@ final class OperationReader {
     private void maskProbe(Element entry, int expected) {
         succeeded(entry, expected);
         recordFailure(entry);
-        cluster.prefer(resource.banned(), node, -Scores.INFINITY);
+        cluster.prefer(resource.banTarget(), node, -Scores.INFINITY);
     }
 
     private Action actionFor(Element entry) {
         String task = History.task(entry);
-        return actions.imagine(
+        return actions.detached(
                 resource, Task.key(resource.id, task, History.interval(entry)), task);
     }
 

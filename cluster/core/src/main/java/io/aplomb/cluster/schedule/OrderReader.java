@@ -83,17 +83,17 @@ final class OrderReader {
 
     private static int kind(Strength strength, String first, Symmetry symmetry) {
         return switch (strength) {
-            case OPTIONAL -> Kind.ORDERED;
-            case SERIALIZE -> Kind.SERIALIZE;
+            case OPTIONAL -> OrderingFlags.ORDERED;
+            case SERIALIZE -> OrderingFlags.SERIALIZE;
             case MANDATORY ->
-                    Kind.ORDERED
+                    OrderingFlags.ORDERED
                             | switch (symmetry) {
-                                case ASYMMETRIC -> Kind.ASYMMETRIC;
+                                case ASYMMETRIC -> OrderingFlags.ASYMMETRIC;
                                 case SYMMETRIC ->
                                         first.equals(Task.START) || first.equals(Task.PROMOTE)
-                                                ? Kind.FIRST_IMPLIES_THEN | Kind.FIRST_BLOCKS
-                                                : Kind.FIRST_IMPLIES_THEN;
-                                case INVERSE -> Kind.THEN_NEEDS_FIRST;
+                                                ? OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS
+                                                : OrderingFlags.FIRST_IMPLIES_THEN;
+                                case INVERSE -> OrderingFlags.THEN_NEEDS_FIRST;
                             };
         };
     }
@@ -123,12 +123,12 @@ final class OrderReader {
         int kind = kind(strength, firstTask, symmetry);
         boolean restarts = strength == Strength.OPTIONAL && then.restartsWithOptional;
         if (restarts) {
-            kind |= Kind.FIRST_IMPLIES_THEN;
+            kind |= OrderingFlags.FIRST_IMPLIES_THEN;
         }
-        int enough = minimum(first, order);
-        if (enough > 0) {
+        int minInstances = minimum(first, order);
+        if (minInstances > 0) {
             orderAfterMinimum(
-                    order.id(), (CloneSet) first, firstTask, then, thenTask, kind, enough);
+                    order.id(), (CloneSet) first, firstTask, then, thenTask, kind, minInstances);
         } else {
             orderings.tasks(first, firstTask, then, thenTask, kind);
         }
@@ -136,7 +136,7 @@ final class OrderReader {
             String inverseFirst = inverse(firstTask);
             int inverseKind = kind(strength, inverseFirst, Symmetry.INVERSE);
             if (restarts) {
-                inverseKind |= Kind.THEN_NEEDS_FIRST;
+                inverseKind |= OrderingFlags.THEN_NEEDS_FIRST;
             }
             orderings.tasks(then, inverse(thenTask), first, inverseFirst, inverseKind);
         }
@@ -147,9 +147,9 @@ final class OrderReader {
         if (!(first instanceof CloneSet)) {
             return 0;
         }
-        String least = first.meta("clone-min");
-        if (least != null) {
-            return Math.max(0, Settings.number(least, 0));
+        String cloneMin = first.meta("clone-min");
+        if (cloneMin != null) {
+            return Math.max(0, Settings.number(cloneMin, 0));
         }
         return Settings.isTrue(order.attribute("require-all"), true) ? 0 : 1;
     }
@@ -161,14 +161,14 @@ final class OrderReader {
             Resource then,
             String thenTask,
             int kind,
-            int enough) {
-        Action met = actions.momentOfCluster("clone-one-or-more:" + id);
+            int minInstances) {
+        Action met = actions.clusterPseudoAction("clone-one-or-more:" + id);
         met.minRunnable = true;
-        met.requiredRunnable = enough;
+        met.requiredRunnable = minInstances;
         for (Resource instance : first.instances) {
-            orderings.taskThen(instance, firstTask, met, Kind.ONE_OR_MORE | Kind.THEN_IN_GRAPH);
+            orderings.taskThen(instance, firstTask, met, OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
         }
-        orderings.actionThen(met, then, thenTask, kind | Kind.FIRST_BLOCKS);
+        orderings.actionThen(met, then, thenTask, kind | OrderingFlags.FIRST_BLOCKS);
     }
 
     private void within(Element set, Strength outer, @Nullable String symmetrical) {
@@ -218,13 +218,13 @@ final class OrderReader {
         boolean down = firstTask.equals(Task.STOP) || firstTask.equals(Task.DEMOTE);
         int kind = kind(strength, firstTask, symmetry);
         if (!down && !Settings.isTrue(one.attribute("require-all"), true)) {
-            Action any = actions.momentOfCluster("one-or-more:" + one.id());
+            Action any = actions.clusterPseudoAction("one-or-more:" + one.id());
             any.minRunnable = true;
             for (Resource resource : first) {
-                orderings.taskThen(resource, firstTask, any, Kind.ONE_OR_MORE | Kind.THEN_IN_GRAPH);
+                orderings.taskThen(resource, firstTask, any, OrderingFlags.ONE_OR_MORE | OrderingFlags.THEN_IN_GRAPH);
             }
             for (Resource resource : then) {
-                orderings.actionThen(any, resource, thenTask, kind | Kind.FIRST_BLOCKS);
+                orderings.actionThen(any, resource, thenTask, kind | OrderingFlags.FIRST_BLOCKS);
             }
             return;
         }

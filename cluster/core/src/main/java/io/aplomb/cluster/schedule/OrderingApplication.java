@@ -80,12 +80,12 @@ final class OrderingApplication {
                         : byKey(resource, ordering.thenKey());
         int kind = ordering.kind();
         if (first != null && first.resource == resource && first.endsMigration) {
-            kind &= ~Kind.FIRST_IMPLIES_THEN;
+            kind &= ~OrderingFlags.FIRST_IMPLIES_THEN;
         }
         for (Action action : then) {
             if (first != null) {
                 Action.order(first, action, kind);
-            } else if ((kind & Kind.FIRST_IMPLIES_THEN) != 0) {
+            } else if ((kind & OrderingFlags.FIRST_IMPLIES_THEN) != 0) {
                 action.runnable = false;
             }
         }
@@ -97,8 +97,8 @@ final class OrderingApplication {
             return;
         }
         for (Action.Input input = action.inputs; input != null; input = input.next) {
-            if (input.kind == Kind.LOAD && GraphBuilder.hasLoop(action, action, input)) {
-                input.kind = Kind.NONE;
+            if (input.kind == OrderingFlags.LOAD && GraphBuilder.hasLoop(action, action, input)) {
+                input.kind = OrderingFlags.NONE;
             }
         }
     }

@@ -65,17 +65,17 @@ final class OrderingEffects {
 
     private void updateAfter(Action then, Action.Input input, Changes changes) {
         Action first = input.action;
-        Node firstNode = placeOf(first);
-        Node thenNode = placeOf(then);
-        if (input.has(Kind.SAME_NODE)
+        Node firstNode = nodeOf(first);
+        Node thenNode = nodeOf(then);
+        if (input.has(OrderingFlags.SAME_NODE)
                 && firstNode != null
                 && thenNode != null
                 && firstNode != thenNode) {
-            input.kind = Kind.NONE;
+            input.kind = OrderingFlags.NONE;
             return;
         }
         changes.first = false;
-        if (first.resource != null && input.has(Kind.THEN_CANCELS_FIRST) && !then.optional) {
+        if (first.resource != null && input.has(OrderingFlags.THEN_CANCELS_FIRST) && !then.optional) {
             first.optional = true;
             if (first.is(Task.RELOAD_AGENT)) {
                 first.resource.reload = false;
@@ -88,7 +88,7 @@ final class OrderingEffects {
             changes.add(apply(first, then, firstView, thenView, input));
         } else if (Action.order(effective, then, input.kind)) {
             changes.then = true;
-            input.kind = Kind.NONE;
+            input.kind = OrderingFlags.NONE;
         }
         if (changes.first) {
             updateFollowers(effective);
@@ -96,9 +96,9 @@ final class OrderingEffects {
         }
     }
 
-    private static @Nullable Node placeOf(Action action) {
+    private static @Nullable Node nodeOf(Action action) {
         return action.resource instanceof Group group && action.is(Task.START)
-                ? Instances.place(group, false)
+                ? Instances.singleNode(group, false)
                 : action.node;
     }
 
@@ -141,11 +141,11 @@ final class OrderingEffects {
         if (node == null || !(action.resource instanceof CloneSet)) {
             return all;
         }
-        View there = collectives.view(action, node);
+        View onNode = collectives.view(action, node);
         // What matters is whether it is runnable on any node, not on this one.
-        return all.runnable && !there.runnable
-                ? new View(there.optional, true, there.migrateRunnable)
-                : there;
+        return all.runnable && !onNode.runnable
+                ? new View(onNode.optional, true, onNode.migrateRunnable)
+                : onNode;
     }
 
     /** Applies each flag of an ordering. The sequence is significant. */
@@ -153,40 +153,40 @@ final class OrderingEffects {
             Action first, Action then, View firstView, View thenView, Action.Input input) {
         Changes changes = new Changes();
         Node node = then.node;
-        if (input.has(Kind.IMPLIES_THEN_ON_NODE)) {
-            input.kind = (input.kind & ~Kind.IMPLIES_THEN_ON_NODE) | Kind.FIRST_IMPLIES_THEN;
+        if (input.has(OrderingFlags.IMPLIES_THEN_ON_NODE)) {
+            input.kind = (input.kind & ~OrderingFlags.IMPLIES_THEN_ON_NODE) | OrderingFlags.FIRST_IMPLIES_THEN;
             node = first.node;
         }
-        if (input.has(Kind.FIRST_IMPLIES_THEN)) {
+        if (input.has(OrderingFlags.FIRST_IMPLIES_THEN)) {
             if (then.resource == null && !firstView.optional && then.optional) {
                 then.optional = false;
                 changes.then = true;
             }
             changes.add(
-                    update(first, then, node, firstView, Filter.OPTIONAL, Kind.FIRST_IMPLIES_THEN));
+                    update(first, then, node, firstView, Filter.OPTIONAL, OrderingFlags.FIRST_IMPLIES_THEN));
         }
-        if (input.has(Kind.RESTART)) {
-            changes.add(update(first, then, node, firstView, Filter.BOTH, Kind.RESTART));
+        if (input.has(OrderingFlags.RESTART)) {
+            changes.add(update(first, then, node, firstView, Filter.BOTH, OrderingFlags.RESTART));
         }
-        if (input.has(Kind.THEN_NEEDS_FIRST)) {
+        if (input.has(OrderingFlags.THEN_NEEDS_FIRST)) {
             applyThenNeedsFirst(first, then, node, firstView, changes);
         }
         Application application = new Application(input, first, then, firstView, node, changes);
-        applyEach(application, Filter.OPTIONAL, Kind.PROMOTED_NEEDS_FIRST);
-        if (input.has(Kind.ONE_OR_MORE)) {
+        applyEach(application, Filter.OPTIONAL, OrderingFlags.PROMOTED_NEEDS_FIRST);
+        if (input.has(OrderingFlags.ONE_OR_MORE)) {
             applyOneOrMore(first, then, node, firstView, changes);
         }
-        if (input.has(Kind.FIRST_BLOCKS)) {
+        if (input.has(OrderingFlags.FIRST_BLOCKS)) {
             if (then.resource == null && !firstView.runnable && then.runnable) {
                 then.runnable = false;
                 changes.then = true;
             }
-            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, Kind.FIRST_BLOCKS));
+            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, OrderingFlags.FIRST_BLOCKS));
         }
-        applyEach(application, Filter.OPTIONAL, Kind.THEN_NEEDS_FIRST_MIGRATABLE, Kind.PSEUDO_THEN);
-        applyEach(application, Filter.RUNNABLE, Kind.ORDERED, Kind.ASYMMETRIC);
+        applyEach(application, Filter.OPTIONAL, OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE, OrderingFlags.PSEUDO_THEN);
+        applyEach(application, Filter.RUNNABLE, OrderingFlags.ORDERED, OrderingFlags.ASYMMETRIC);
         applyPrinted(first, then, firstView, thenView, input);
-        blockAfterHopelessStop(first, then, input, changes);
+        blockAfterBlockedStop(first, then, input, changes);
         return changes;
     }
 
@@ -224,7 +224,7 @@ final class OrderingEffects {
                             node,
                             firstView,
                             Filter.OPTIONAL,
-                            Kind.THEN_NEEDS_FIRST));
+                            OrderingFlags.THEN_NEEDS_FIRST));
         } else if (!firstView.optional && first.runnable) {
             first.runnable = false;
             changes.first = true;
@@ -234,7 +234,7 @@ final class OrderingEffects {
     private void applyOneOrMore(
             Action first, Action then, @Nullable Node node, View firstView, Changes changes) {
         if (then.resource != null) {
-            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, Kind.ONE_OR_MORE));
+            changes.add(update(first, then, node, firstView, Filter.RUNNABLE, OrderingFlags.ONE_OR_MORE));
         } else if (firstView.runnable) {
             then.runnableInputs++;
             if (then.runnableInputs >= then.requiredRunnable && !then.runnable) {
@@ -246,24 +246,24 @@ final class OrderingEffects {
 
     private static void applyPrinted(
             Action first, Action then, View firstView, View thenView, Action.Input input) {
-        if (first.runnable && input.has(Kind.THEN_IN_GRAPH) && !firstView.optional) {
+        if (first.runnable && input.has(OrderingFlags.THEN_IN_GRAPH) && !firstView.optional) {
             then.printAlways = true;
         }
-        if (input.has(Kind.FIRST_IN_GRAPH) && !thenView.optional) {
+        if (input.has(OrderingFlags.FIRST_IN_GRAPH) && !thenView.optional) {
             first.printAlways = true;
         }
     }
 
-    private static void blockAfterHopelessStop(
+    private static void blockAfterBlockedStop(
             Action first, Action then, Action.Input input, Changes changes) {
-        boolean hopeless =
-                input.has(Kind.FIRST_IMPLIES_THEN | Kind.THEN_NEEDS_FIRST | Kind.RESTART)
+        boolean stopBlocked =
+                input.has(OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.THEN_NEEDS_FIRST | OrderingFlags.RESTART)
                         && first.resource != null
                         && !first.resource.managed
                         && first.resource.blocked
                         && !first.runnable
                         && first.is(Task.STOP);
-        if (hopeless && then.runnable) {
+        if (stopBlocked && then.runnable) {
             then.runnable = false;
             changes.then = true;
         }
@@ -337,21 +337,21 @@ final class OrderingEffects {
     /** Returns the colocations that depend on a resource. Placement moved a group's to its last member. */
     private static List<Colocation> withThis(Resource whole) {
         return whole instanceof Group group && !group.members.isEmpty()
-                ? group.last().othersWith
-                : whole.othersWith;
+                ? group.last().colocationsAsPrimary
+                : whole.colocationsAsPrimary;
     }
 
-    private void block(Resource resource, String task, Resource because) {
+    private void block(Resource resource, String task, Resource cause) {
         for (Action action : List.copyOf(resource.actions)) {
             if (action.runnable && action.is(task)) {
                 action.runnable = false;
                 if (action.reason == null) {
-                    action.reason = "colocation with " + because.id;
+                    action.reason = "colocation with " + cause.id;
                 }
                 blockFollowers(action);
                 update(action);
             }
         }
-        resource.children().forEach(child -> block(child, task, because));
+        resource.children().forEach(child -> block(child, task, cause));
     }
 }

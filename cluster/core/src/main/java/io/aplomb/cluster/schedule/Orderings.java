@@ -77,8 +77,8 @@ final class Orderings {
         }
         String firstTask = task(ordering.first(), ordering.firstKey());
         String thenTask = task(ordering.then(), ordering.thenKey());
-        int kind = Kind.ORDERED;
-        int unlessMigrating = first.allowMigrate ? kind | Kind.APPLY_FIRST_NON_MIGRATABLE : kind;
+        int kind = OrderingFlags.ORDERED;
+        int unlessMigrating = first.allowMigrate ? kind | OrderingFlags.APPLY_FIRST_NON_MIGRATABLE : kind;
         if (firstTask.equals(Task.START) && thenTask.equals(Task.START)) {
             if (first.allowMigrate && then.allowMigrate) {
                 tasks(first, Task.MIGRATE_FROM, then, Task.MIGRATE_TO, kind);

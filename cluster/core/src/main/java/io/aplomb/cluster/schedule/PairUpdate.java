@@ -28,14 +28,14 @@ final class PairUpdate {
         State firstBefore = State.of(first);
         State thenBefore = State.of(then);
         switch (kind) {
-            case Kind.ASYMMETRIC -> asymmetric();
-            case Kind.THEN_NEEDS_FIRST -> thenNeedsFirst();
-            case Kind.PROMOTED_NEEDS_FIRST -> promotedNeedsFirst();
-            case Kind.THEN_NEEDS_FIRST_MIGRATABLE -> needsMigratable();
-            case Kind.PSEUDO_THEN -> pseudoThen();
-            case Kind.FIRST_BLOCKS -> firstBlocks();
-            case Kind.FIRST_IMPLIES_THEN -> firstImpliesThen();
-            case Kind.RESTART -> restart();
+            case OrderingFlags.ASYMMETRIC -> asymmetric();
+            case OrderingFlags.THEN_NEEDS_FIRST -> thenNeedsFirst();
+            case OrderingFlags.PROMOTED_NEEDS_FIRST -> promotedNeedsFirst();
+            case OrderingFlags.THEN_NEEDS_FIRST_MIGRATABLE -> needsMigratable();
+            case OrderingFlags.PSEUDO_THEN -> pseudoThen();
+            case OrderingFlags.FIRST_BLOCKS -> firstBlocks();
+            case OrderingFlags.FIRST_IMPLIES_THEN -> firstImpliesThen();
+            case OrderingFlags.RESTART -> restart();
             default -> {}
         }
         OrderingEffects.Changes changes = new OrderingEffects.Changes();
@@ -58,37 +58,37 @@ final class PairUpdate {
         }
     }
 
-    private static void need(Action action, Action because) {
+    private static void require(Action action, Action cause) {
         if (action.optional) {
             action.optional = false;
-            explain(action, because, "required ");
+            explain(action, cause, "required ");
         }
     }
 
-    private static void prevent(Action action, Action because) {
+    private static void makeUnrunnable(Action action, Action cause) {
         if (action.runnable) {
             action.runnable = false;
-            explain(action, because, "unrunnable ");
+            explain(action, cause, "unrunnable ");
         }
     }
 
-    private static void keepFromMigrating(Action action, Action because) {
+    private static void keepFromMigrating(Action action, Action cause) {
         if (action.migrateRunnable) {
             action.migrateRunnable = false;
-            explain(action, because, "unmigrateable ");
+            explain(action, cause, "unmigrateable ");
         }
     }
 
-    private static void explain(Action action, Action because, String how) {
-        if (action.resource == because.resource) {
+    private static void explain(Action action, Action cause, String prefix) {
+        if (action.resource == cause.resource) {
             return;
         }
         if (action.reason == null) {
             String what =
-                    because.resource == null
-                            ? because.task
-                            : because.resource.id + ' ' + because.task;
-            action.reason = how + what;
+                    cause.resource == null
+                            ? cause.task
+                            : cause.resource.id + ' ' + cause.task;
+            action.reason = prefix + what;
         }
     }
 
@@ -101,16 +101,16 @@ final class PairUpdate {
         if (role == Role.STOPPED && then.is(Task.STOP)) {
             return;
         }
-        boolean alreadyThere =
+        boolean alreadyRunning =
                 !role.below(Role.STARTED)
                         && then.is(Task.START)
                         && then.optional
                         && then.node != null
                         && resource.runningOn.size() == 1
                         && resource.runningOn.getFirst() == then.node;
-        if (!alreadyThere) {
-            need(then, first);
-            prevent(then, first);
+        if (!alreadyRunning) {
+            require(then, first);
+            makeUnrunnable(then, first);
         }
     }
 
@@ -119,7 +119,7 @@ final class PairUpdate {
             return;
         }
         if (filter.optional() && !view.optional() && first.optional) {
-            need(first, then);
+            require(first, then);
         }
         if (view.migrateRunnable() && !then.migrateRunnable) {
             keepFromMigrating(first, then);
@@ -133,7 +133,7 @@ final class PairUpdate {
                 || then.resource.role != Role.PROMOTED) {
             return;
         }
-        need(first, then);
+        require(first, then);
         if (first.migrateRunnable && !then.migrateRunnable) {
             keepFromMigrating(first, then);
         }
@@ -144,10 +144,10 @@ final class PairUpdate {
             return;
         }
         if (!then.migrateRunnable || !then.runnable) {
-            prevent(first, then);
+            makeUnrunnable(first, then);
         }
         if (!then.optional) {
-            need(first, then);
+            require(first, then);
         }
     }
 
@@ -160,14 +160,14 @@ final class PairUpdate {
 
     private void firstBlocks() {
         if (filter.runnable() && then.runnable && !view.runnable()) {
-            prevent(then, first);
+            makeUnrunnable(then, first);
             keepFromMigrating(then, first);
         }
     }
 
     private void firstImpliesThen() {
         if (filter.optional() && then.optional && !view.optional() && !first.migrateRunnable) {
-            need(then, first);
+            require(then, first);
         }
     }
 
@@ -184,13 +184,13 @@ final class PairUpdate {
             return;
         }
         if (first.runnable || !then.optional) {
-            need(first, then);
+            require(first, then);
         }
         if (!then.migrateRunnable) {
             keepFromMigrating(first, then);
         }
         if (!first.optional && !first.runnable) {
-            prevent(then, first);
+            makeUnrunnable(then, first);
         }
     }
 }

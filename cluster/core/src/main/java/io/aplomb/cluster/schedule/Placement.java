@@ -21,10 +21,10 @@ final class Placement {
 
     void placeAll() {
         List<Resource> order =
-                Utilization.counts(cluster)
-                        ? new ByImportance(cluster).sorted()
+                Utilization.isEnabled(cluster)
+                        ? new PlacementOrder(cluster).sorted()
                         : new ArrayList<>(cluster.resources);
-        if (Utilization.counts(cluster)) {
+        if (Utilization.isEnabled(cluster)) {
             cluster.resources.clear();
             cluster.resources.addAll(order);
         }
@@ -55,7 +55,7 @@ final class Placement {
         }
         resource.assigning = true;
         followPrimaries(resource);
-        for (Colocation colocation : List.copyOf(resource.othersWith)) {
+        for (Colocation colocation : List.copyOf(resource.colocationsAsPrimary)) {
             if (colocation.influence()) {
                 Map<Node, Integer> before = resource.scoresNow();
                 ScoreMerge.merge(
@@ -64,7 +64,7 @@ final class Placement {
                         colocation.attribute(),
                         colocation.score() / (float) Scores.INFINITY,
                         new ScoreMerge.Mode(false, true, false));
-                resource.noteChanges(
+                resource.addContributionsSince(
                         Contribution.Cause.FOLLOWER, colocation.dependent().id, before);
             }
         }
@@ -93,7 +93,7 @@ final class Placement {
     }
 
     private void followPrimaries(Primitive resource) {
-        for (Colocation colocation : List.copyOf(resource.withOthers)) {
+        for (Colocation colocation : List.copyOf(resource.colocationsAsDependent)) {
             boolean undoable =
                     !colocation.dependentRole().below(Role.PROMOTED)
                             || (colocation.score() < 0 && !colocation.forbids());
@@ -106,14 +106,14 @@ final class Placement {
                 resource.allowed.clear();
                 resource.allowed.putAll(before);
             }
-            resource.noteChanges(Contribution.Cause.COLOCATION, colocation.id(), scores);
+            resource.addContributionsSince(Contribution.Cause.COLOCATION, colocation.id(), scores);
         }
     }
 
     private void chooseBest(Primitive resource, @Nullable Node preferred) {
         Map<Node, Integer> before = resource.scoresNow();
         Utilization.banFullNodes(cluster, resource);
-        resource.noteChanges(Contribution.Cause.CAPACITY, "", before);
+        resource.addContributionsSince(Contribution.Cause.CAPACITY, "", before);
         List<Candidate> sorted =
                 NodeOrder.sorted(cluster, resource.allowed.values(), resource.currentNode());
         Candidate chosen = null;
@@ -181,7 +181,7 @@ final class Placement {
         if (candidate != null) {
             candidate.count++;
         }
-        Utilization.take(primitive, node);
+        Utilization.consume(primitive, node);
         cluster.scores.addUse(primitive, node);
     }
 
@@ -193,7 +193,7 @@ final class Placement {
         }
         primitive.assigned = null;
         before.assigned.remove(primitive);
-        Utilization.giveBack(primitive, before);
+        Utilization.release(primitive, before);
     }
 
     private @Nullable Node placeGroup(Group group, @Nullable Node preferred) {
@@ -211,36 +211,36 @@ final class Placement {
         group.role = group.first().role;
         spreadColocations(group);
         cluster.scores.add(group);
-        Node place = null;
+        Node groupNode = null;
         for (Primitive member : group.members) {
             Node node = place(member, preferred);
-            if (place == null) {
-                place = node;
+            if (groupNode == null) {
+                groupNode = node;
             }
         }
         group.nextRole = group.first().nextRole;
         group.assigning = false;
         group.provisional = false;
-        return group.colocated ? place : null;
+        return group.colocated ? groupNode : null;
     }
 
     /** Moves the group's own colocations to its first member, and those of its dependents to its last member. */
     private static void spreadColocations(Group group) {
-        group.first().withOthers.addAll(group.withOthers);
+        group.first().colocationsAsDependent.addAll(group.colocationsAsDependent);
         boolean anyUnmanaged = !group.first().managed;
         for (Primitive member : group.members.subList(1, group.members.size())) {
             if (anyUnmanaged) {
-                for (Colocation colocation : group.withOthers) {
+                for (Colocation colocation : group.colocationsAsDependent) {
                     if (colocation.mandatory()) {
-                        member.withOthers.addFirst(colocation);
+                        member.colocationsAsDependent.addFirst(colocation);
                     }
                 }
             } else if (!member.managed) {
                 anyUnmanaged = true;
             }
         }
-        group.withOthers.clear();
-        group.last().othersWith.addAll(group.othersWith);
-        group.othersWith.clear();
+        group.colocationsAsDependent.clear();
+        group.last().colocationsAsPrimary.addAll(group.colocationsAsPrimary);
+        group.colocationsAsPrimary.clear();
     }
 }

@@ -51,8 +51,8 @@ final class Primitive extends Resource {
     }
 
     @Override
-    void eachPrimitive(Consumer<Primitive> what) {
-        what.accept(this);
+    void eachPrimitive(Consumer<Primitive> action) {
+        action.accept(this);
     }
 
     @Override

@@ -75,7 +75,7 @@ final class Probes {
             if (known(instance, node)) {
                 return plan(instance, node);
             }
-            if (child == null && Instances.place(instance, false) == node) {
+            if (child == null && Instances.singleNode(instance, false) == node) {
                 child = instance;
             }
         }
@@ -92,12 +92,12 @@ final class Probes {
     }
 
     private boolean planPrimitive(Primitive resource, Node node) {
-        if (resource.orphan || resource.knownOn.contains(node) || !mayLook(resource, node)) {
+        if (resource.orphan || resource.knownOn.contains(node) || !mayProbe(resource, node)) {
             return false;
         }
         Action probe = actions.once(resource, Task.MONITOR, node, false);
         probe.optional = false;
-        fencing.orderAfterUnfencing(resource, node, probe, Kind.ORDERED);
+        fencing.orderAfterUnfencing(resource, node, probe, OrderingFlags.ORDERED);
         if (!resource.runningOn.contains(node)) {
             probe.meta.put("op_target_rc", "7");
         } else if (resource.role == Role.PROMOTED) {
@@ -108,14 +108,14 @@ final class Probes {
         Resource then = unfencer || !(top instanceof CloneSet) ? resource : top;
         int kind =
                 probe.runnable || !resource.runningOn.isEmpty()
-                        ? Kind.ORDERED
-                        : Kind.ORDERED | Kind.FIRST_BLOCKS;
+                        ? OrderingFlags.ORDERED
+                        : OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS;
         orderings.actionThen(probe, then, Task.START, kind);
-        orderings.actionThen(probe, then, Task.RELOAD_AGENT, Kind.ORDERED);
+        orderings.actionThen(probe, then, Task.RELOAD_AGENT, OrderingFlags.ORDERED);
         return true;
     }
 
-    private static boolean mayLook(Primitive resource, Node node) {
+    private static boolean mayProbe(Primitive resource, Node node) {
         Candidate allowed = resource.allowed.get(node);
         if (resource.exclusiveDiscovery || resource.top().exclusiveDiscovery) {
             return allowed != null && allowed.discovery == Candidate.Discovery.EXCLUSIVE;
@@ -146,7 +146,7 @@ final class Probes {
             for (Action.Input then = probe.followers; then != null; then = then.next) {
                 orderInstanceStarts(probe, then);
                 orderRestart(probe, then.action);
-                cluster.actions.forEach(action -> action.tracked = false);
+                cluster.actions.forEach(action -> action.visiting = false);
             }
         }
     }
@@ -157,7 +157,7 @@ final class Probes {
         boolean concerned =
                 start.resource instanceof CloneSet clone
                         && !probe.runnable
-                        && !after.has(Kind.FIRST_BLOCKS)
+                        && !after.has(OrderingFlags.FIRST_BLOCKS)
                         && probe.resource != null
                         && probe.resource.top() == clone
                         && start.is(Task.START);
@@ -170,22 +170,22 @@ final class Probes {
                     && instance.runningOn.isEmpty()
                     && instance.top() == start.resource
                     && then.action.is(Task.START)) {
-                Action.order(probe, then.action, Kind.ORDERED | Kind.FIRST_BLOCKS);
+                Action.order(probe, then.action, OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS);
             }
         }
     }
 
     private void orderRestart(Action probe, Action after) {
-        if (after.tracked || probe.resource == null) {
+        if (after.visiting || probe.resource == null) {
             return;
         }
-        after.tracked = true;
+        after.visiting = true;
         if (after.resource instanceof Primitive other && other != probe.resource) {
             String undo =
                     after.is(Task.START) ? Task.STOP : after.is(Task.PROMOTE) ? Task.DEMOTE : "";
             for (Action action : ActionFactory.all(other, Task.key(other.id, undo, 0), null)) {
                 if (!action.pseudo) {
-                    Action.order(probe, action, Kind.ORDERED);
+                    Action.order(probe, action, OrderingFlags.ORDERED);
                 }
             }
         }
@@ -196,7 +196,7 @@ final class Probes {
                         ? Instances.compatible(cluster, probe.resource, clone, Role.UNKNOWN, false)
                         : null;
         for (Action.Input next = after.followers; next != null; next = next.next) {
-            if (next.has(Kind.FIRST_IMPLIES_THEN)
+            if (next.has(OrderingFlags.FIRST_IMPLIES_THEN)
                     || leadsToChild(probe, after, next.action, interleave, partner)) {
                 orderRestart(probe, next.action);
             }
@@ -226,7 +226,7 @@ final class Probes {
         for (Ordering ordering : List.copyOf(cluster.orderings)) {
             Resource first = ordering.firstResource();
             Action firstAction = ordering.first();
-            if (ordering.kind() == Kind.NONE || first == null || first == ordering.thenResource()) {
+            if (ordering.kind() == OrderingFlags.NONE || first == null || first == ordering.thenResource()) {
                 continue;
             }
             boolean stops =
@@ -238,11 +238,11 @@ final class Probes {
                 continue;
             }
             int kind =
-                    ordering.kind() == Kind.ANTI_COLOCATION || ordering.kind() == Kind.LOAD
+                    ordering.kind() == OrderingFlags.ANTI_COLOCATION || ordering.kind() == OrderingFlags.LOAD
                             ? ordering.kind()
-                            : Kind.ORDERED
+                            : OrderingFlags.ORDERED
                                     | (ordering.kind()
-                                            & (Kind.APPLY_FIRST_NON_MIGRATABLE | Kind.SAME_NODE));
+                                            & (OrderingFlags.APPLY_FIRST_NON_MIGRATABLE | OrderingFlags.SAME_NODE));
             for (Action probe : probesOf(first)) {
                 for (Action then : thenActions(ordering)) {
                     if (mustWait(probe, then)) {

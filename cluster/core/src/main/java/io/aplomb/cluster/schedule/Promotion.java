@@ -123,30 +123,30 @@ final class Promotion {
                     each -> each.role = each.role == Role.STARTED ? Role.UNPROMOTED : each.role);
         }
         rank.put(instance, 0);
-        Node place = onlyPlace(instance);
-        if (place == null) {
+        Node location = nextNode(instance);
+        if (location == null) {
             return;
         }
         Role next = instance.roleNext();
         switch (next) {
             case STARTED, UNKNOWN -> {
-                Integer score = score(clone, instance, place);
+                Integer score = score(clone, instance, location);
                 instance.priority = score == null ? -1 : score;
             }
             case UNPROMOTED, STOPPED -> instance.priority = -Scores.INFINITY;
             case PROMOTED -> {}
         }
-        addLocations(instance, instance.locations, place);
-        addLocations(instance, clone.locations, place);
-        for (Colocation colocation : List.copyOf(instance.withOthers)) {
+        addLocations(instance, instance.locations, location);
+        addLocations(instance, clone.locations, location);
+        for (Colocation colocation : List.copyOf(instance.colocationsAsDependent)) {
             colocations.apply(instance, colocation.primary(), colocation);
         }
         rank.put(instance, next == Role.PROMOTED ? Scores.INFINITY : instance.priority);
     }
 
-    private static @Nullable Node onlyPlace(Resource instance) {
-        Set<Node> places = instance.nodesNext();
-        return places.isEmpty() ? null : places.iterator().next();
+    private static @Nullable Node nextNode(Resource instance) {
+        Set<Node> nodes = instance.nodesNext();
+        return nodes.isEmpty() ? null : nodes.iterator().next();
     }
 
     private static void addLocations(
@@ -171,14 +171,14 @@ final class Promotion {
         clone.promoted = 0;
         clone.merging = true;
         for (Resource instance : clone.instances) {
-            Candidate candidate = Instances.inTop(instance, onlyPlace(instance));
+            Candidate candidate = Instances.topLevelCandidate(instance, nextNode(instance));
             if (rankOf(instance) >= 0 && candidate != null) {
                 candidate.add(rankOf(instance));
             }
         }
         addColocations(clone);
         for (Resource instance : clone.instances) {
-            Candidate candidate = Instances.inTop(instance, onlyPlace(instance));
+            Candidate candidate = Instances.topLevelCandidate(instance, nextNode(instance));
             if (!instance.managed && instance.nextRole == Role.PROMOTED) {
                 rank.put(instance, Scores.INFINITY);
             } else if (candidate != null && rankOf(instance) >= 0) {
@@ -190,7 +190,7 @@ final class Promotion {
     }
 
     private void addColocations(CloneSet clone) {
-        for (Colocation colocation : List.copyOf(clone.withOthers)) {
+        for (Colocation colocation : List.copyOf(clone.colocationsAsDependent)) {
             if (colocation.dependentRole() == Role.PROMOTED) {
                 ScoreMerge.merge(
                         colocation.primary(),
@@ -200,7 +200,7 @@ final class Promotion {
                         new ScoreMerge.Mode(false, !colocation.mandatory(), false));
             }
         }
-        for (Colocation colocation : List.copyOf(clone.othersWith)) {
+        for (Colocation colocation : List.copyOf(clone.colocationsAsPrimary)) {
             if (colocation.primaryRole() == Role.PROMOTED && colocation.influence()) {
                 ScoreMerge.merge(
                         colocation.dependent(),
@@ -228,22 +228,22 @@ final class Promotion {
     }
 
     private boolean choose(CloneSet clone, Resource instance, int promoted) {
-        cluster.scores.addPromotion(instance, onlyPlace(instance), rankOf(instance));
-        Candidate place = null;
+        cluster.scores.addPromotion(instance, nextNode(instance), rankOf(instance));
+        Candidate location = null;
         if (rankOf(instance) >= 0 && (promoted < clone.promotedMax || !clone.managed)) {
-            place = placeToPromote(clone, instance);
+            location = promotionCandidate(clone, instance);
         }
         boolean frozen =
                 instance.role.below(Role.PROMOTED)
                         && cluster.quorumPolicy() == Settings.QuorumPolicy.FREEZE;
-        if (place == null || frozen) {
+        if (location == null || frozen) {
             instance.eachInTree(
                     each ->
                             each.nextRole =
                                     each.nodesNext().isEmpty() ? Role.STOPPED : Role.UNPROMOTED);
             return false;
         }
-        place.count++;
+        location.count++;
         instance.eachInTree(
                 each ->
                         each.nextRole =
@@ -251,13 +251,13 @@ final class Promotion {
         return true;
     }
 
-    private static @Nullable Candidate placeToPromote(CloneSet clone, Resource instance) {
+    private static @Nullable Candidate promotionCandidate(CloneSet clone, Resource instance) {
         for (Resource member : instance.children()) {
-            if (placeToPromote(clone, member) == null) {
+            if (promotionCandidate(clone, member) == null) {
                 return null;
             }
         }
-        Node node = onlyPlace(instance);
+        Node node = nextNode(instance);
         if (node == null) {
             return null;
         }

@@ -115,10 +115,10 @@ final class RecurringActions {
             monitor.meta.put("op_target_rc", "8");
         }
         if (node == null || resource.managed) {
-            int kind = Kind.FIRST_IMPLIES_THEN | Kind.FIRST_BLOCKS;
+            int kind = OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS;
             orderings.taskThen(resource, Task.START, monitor, kind);
             orderings.taskThen(resource, Task.RELOAD_AGENT, monitor, kind);
-            int after = Kind.ORDERED | Kind.FIRST_BLOCKS;
+            int after = OrderingFlags.ORDERED | OrderingFlags.FIRST_BLOCKS;
             if (resource.nextRole == Role.PROMOTED) {
                 orderings.taskThen(resource, Task.PROMOTE, monitor, after);
             } else if (resource.role == Role.PROMOTED) {
@@ -143,7 +143,7 @@ final class RecurringActions {
                     case UNKNOWN, STOPPED -> "";
                 };
         if (!before.isEmpty()) {
-            orderings.actionThen(cancel, resource, before, Kind.FIRST_BLOCKS);
+            orderings.actionThen(cancel, resource, before, OrderingFlags.FIRST_BLOCKS);
         }
     }
 
@@ -167,7 +167,7 @@ final class RecurringActions {
         if (node != null && !ActionFactory.all(resource, key, node).isEmpty()) {
             Action cancel = cancel(resource, configured.name, configured.intervalMs, node);
             if (resource.nextRole == Role.STARTED || resource.nextRole == Role.UNPROMOTED) {
-                orderings.actionThen(cancel, resource, Task.START, Kind.FIRST_BLOCKS);
+                orderings.actionThen(cancel, resource, Task.START, OrderingFlags.FIRST_BLOCKS);
             }
         }
         for (Node other : cluster.nodes) {
@@ -186,7 +186,7 @@ final class RecurringActions {
                 ActionFactory.all(resource, Task.key(resource.id, Task.MONITOR, 0), node)) {
             probesOptional &= probe.optional;
             if (resource.managed) {
-                Action.order(probe, monitor, Kind.FIRST_BLOCKS);
+                Action.order(probe, monitor, OrderingFlags.FIRST_BLOCKS);
             }
         }
         boolean stopOptional = true;
@@ -196,7 +196,7 @@ final class RecurringActions {
                 monitor.runnable = false;
             }
             if (resource.managed) {
-                orderings.actions(stop, monitor, Kind.FIRST_IMPLIES_THEN | Kind.FIRST_BLOCKS);
+                orderings.actions(stop, monitor, OrderingFlags.FIRST_IMPLIES_THEN | OrderingFlags.FIRST_BLOCKS);
             }
         }
         if (!optional && probesOptional && stopOptional && !resource.managed) {

@@ -48,10 +48,10 @@ abstract sealed class Resource permits Primitive, Collective {
     final List<LocationConstraint> locations = new ArrayList<>();
 
     /** Colocations in which this resource is the dependent. */
-    final List<Colocation> withOthers = new ArrayList<>();
+    final List<Colocation> colocationsAsDependent = new ArrayList<>();
 
     /** Colocations in which this resource is the primary. */
-    final List<Colocation> othersWith = new ArrayList<>();
+    final List<Colocation> colocationsAsPrimary = new ArrayList<>();
 
     final List<TicketConstraint> tickets = new ArrayList<>();
 
@@ -140,24 +140,24 @@ abstract sealed class Resource permits Primitive, Collective {
     }
 
     /** Returns the resource that a ban applies to: the whole clone for an anonymous instance. */
-    Resource banned() {
+    Resource banTarget() {
         return unique ? this : top();
     }
 
     /** Records a score component for a node. */
-    void note(Contribution.Cause cause, String name, Node node, int score) {
+    void addContribution(Contribution.Cause cause, String name, Node node, int score) {
         if (score != 0) {
             contributions.add(new Contribution(cause, name, node.name, score));
         }
     }
 
     /** Records the score changes since {@code before} as score components. */
-    void noteChanges(Contribution.Cause cause, String name, Map<Node, Integer> before) {
+    void addContributionsSince(Contribution.Cause cause, String name, Map<Node, Integer> before) {
         allowed.forEach(
                 (node, candidate) -> {
-                    int had = before.getOrDefault(node, 0);
-                    boolean forbids = candidate.score <= -Scores.INFINITY && had > -Scores.INFINITY;
-                    note(cause, name, node, forbids ? -Scores.INFINITY : candidate.score - had);
+                    int previous = before.getOrDefault(node, 0);
+                    boolean forbids = candidate.score <= -Scores.INFINITY && previous > -Scores.INFINITY;
+                    addContribution(cause, name, node, forbids ? -Scores.INFINITY : candidate.score - previous);
                 });
     }
 
@@ -168,13 +168,13 @@ abstract sealed class Resource permits Primitive, Collective {
     }
 
     /** Applies the action to this resource if it is a primitive, or else to all primitives in it. */
-    void eachPrimitive(Consumer<Primitive> what) {
-        children().forEach(child -> child.eachPrimitive(what));
+    void eachPrimitive(Consumer<Primitive> action) {
+        children().forEach(child -> child.eachPrimitive(action));
     }
 
-    void eachInTree(Consumer<Resource> what) {
-        what.accept(this);
-        children().forEach(child -> child.eachInTree(what));
+    void eachInTree(Consumer<Resource> action) {
+        action.accept(this);
+        children().forEach(child -> child.eachInTree(action));
     }
 
     @Nullable Node currentNode() {
@@ -211,8 +211,8 @@ abstract sealed class Resource permits Primitive, Collective {
         return meta.get(name);
     }
 
-    boolean metaIsTrue(String name, boolean otherwise) {
-        return Settings.isTrue(meta.get(name), otherwise);
+    boolean metaIsTrue(String name, boolean defaultValue) {
+        return Settings.isTrue(meta.get(name), defaultValue);
     }
 
     @Override

@@ -36,20 +36,20 @@ final class ResourceActions {
 
     private void planGroup(Group group) {
         group.members.forEach(this::plan);
-        moment(group, Task.START);
-        moment(group, Task.STARTED);
-        moment(group, Task.STOP);
-        moment(group, Task.STOPPED);
+        addPseudoAction(group, Task.START);
+        addPseudoAction(group, Task.STARTED);
+        addPseudoAction(group, Task.STOP);
+        addPseudoAction(group, Task.STOPPED);
         if (group.promotable) {
-            moment(group, Task.DEMOTE);
-            moment(group, Task.DEMOTED);
-            moment(group, Task.PROMOTE);
-            moment(group, Task.PROMOTED);
+            addPseudoAction(group, Task.DEMOTE);
+            addPseudoAction(group, Task.DEMOTED);
+            addPseudoAction(group, Task.PROMOTE);
+            addPseudoAction(group, Task.PROMOTED);
         }
     }
 
-    private void moment(Group group, String task) {
-        var _ = actions.moment(group, task, true, true);
+    private void addPseudoAction(Group group, String task) {
+        var _ = actions.pseudoAction(group, task, true, true);
     }
 
     /** The number of nodes on which a resource is active, and the one treated as its current node. */
@@ -88,8 +88,8 @@ final class ResourceActions {
         resource.danglingMigrations.forEach(source -> endMigration(resource, source));
         boolean mayMigrate = resource.allowMigrate;
         boolean mustStop = false;
-        boolean multiply = isMultiplyActive(resource, active);
-        if (multiply) {
+        boolean multiplyActive = isMultiplyActive(resource, active);
+        if (multiplyActive) {
             mustStop =
                     resource.multipleActive == Resource.MultipleActive.STOP_START
                             || resource.multipleActive == Resource.MultipleActive.STOP_UNEXPECTED;
@@ -140,14 +140,14 @@ final class ResourceActions {
     }
 
     private static boolean isMultiplyActive(Primitive resource, Active active) {
-        boolean goesOn =
+        boolean migrationContinues =
                 active.all == 2
                         && active.clean == 2
                         && resource.assigned != null
                         && resource.migrationSource != null
                         && resource.migrationSource == active.current
                         && resource.migrationTarget == resource.assigned;
-        if (goesOn) {
+        if (migrationContinues) {
             return false;
         }
         return (resource.needsFencing ? active.all : active.clean) > 1;
@@ -168,7 +168,7 @@ final class ResourceActions {
         Role role = resource.role;
         while (role != Role.STOPPED) {
             Role down = step(role, Role.STOPPED);
-            if (!take(resource, role, down, current, !needed)) {
+            if (!planRoleChange(resource, role, down, current, !needed)) {
                 break;
             }
             role = down;
@@ -178,7 +178,7 @@ final class ResourceActions {
                 && !resource.blocked) {
             Role up = step(role, resource.role);
             boolean required = needed || (up == Role.PROMOTED && mustPromote);
-            if (!take(resource, role, up, resource.assigned, !required)) {
+            if (!planRoleChange(resource, role, up, resource.assigned, !required)) {
                 break;
             }
             role = up;
@@ -189,7 +189,7 @@ final class ResourceActions {
         Role role = resource.role;
         while (role != resource.nextRole) {
             Role next = step(role, resource.nextRole);
-            if (!take(resource, role, next, resource.assigned, false)) {
+            if (!planRoleChange(resource, role, next, resource.assigned, false)) {
                 break;
             }
             role = next;
@@ -229,7 +229,7 @@ final class ResourceActions {
     }
 
     /** Plans the action for one role change. Returns false if there is none. */
-    private boolean take(
+    private boolean planRoleChange(
             Primitive resource, Role from, Role to, @Nullable Node node, boolean optional) {
         return switch (from) {
             case UNKNOWN -> {
@@ -303,7 +303,7 @@ final class ResourceActions {
                 Action.order(
                         stop,
                         fencing.request(node, "on", true, null, false),
-                        Kind.THEN_NEEDS_FIRST);
+                        OrderingFlags.THEN_NEEDS_FIRST);
             }
         }
     }
@@ -311,7 +311,7 @@ final class ResourceActions {
     private void start(Primitive resource, @Nullable Node node, boolean optional) {
         Action start = actions.start(resource, node, true);
         new FencingPlan(cluster)
-                .orderAfterUnfencing(resource, node, start, Kind.FIRST_IMPLIES_THEN);
+                .orderAfterUnfencing(resource, node, start, OrderingFlags.FIRST_IMPLIES_THEN);
         if (start.runnable && !optional) {
             start.optional = false;
         }
@@ -343,7 +343,7 @@ final class ResourceActions {
             return;
         }
         var _ = actions.once(resource, Task.DELETE, node, optional);
-        int kind = optional ? Kind.FIRST_IMPLIES_THEN : Kind.ORDERED;
+        int kind = optional ? OrderingFlags.FIRST_IMPLIES_THEN : OrderingFlags.ORDERED;
         orderings.tasks(resource, Task.STOP, resource, Task.DELETE, kind);
         orderings.tasks(resource, Task.DELETE, resource, Task.START, kind);
     }

@@ -38,13 +38,13 @@ final class ResourceReader {
 
     /** Adds an instance to a clone. An instance beyond {@code clone-max} is an orphan. */
     Resource newInstance(CloneSet clone) {
-        boolean extra = clone.made >= clone.max;
+        boolean extra = clone.instancesCreated >= clone.max;
         Element child = child(clone.xml);
-        Resource instance = read(child, clone, ":" + clone.made);
+        Resource instance = read(child, clone, ":" + clone.instancesCreated);
         if (instance == null) {
             throw new IllegalArgumentException("clone " + clone.id + " has nothing to clone");
         }
-        clone.made++;
+        clone.instancesCreated++;
         clone.instances.add(instance);
         if (extra) {
             instance.eachInTree(resource -> resource.orphan = true);
@@ -276,7 +276,7 @@ final class ResourceReader {
                         Settings.number(
                                 clone.meta("clone-max"), Math.max(1, cluster.nodes.size())));
         clone.maxPerNode = Math.max(0, Settings.number(clone.meta("clone-node-max"), 1));
-        if (clone.unique && hasNamelessAgent(clone.xml)) {
+        if (clone.unique && hasAnonymousOnlyAgent(clone.xml)) {
             clone.unique = false;
             clone.max = Math.min(clone.max, cluster.nodes.size());
         }
@@ -294,14 +294,14 @@ final class ResourceReader {
     }
 
     /** Returns whether an agent is of a class that does not support unique instances. */
-    private static boolean hasNamelessAgent(Element xml) {
+    private static boolean hasAnonymousOnlyAgent(Element xml) {
         for (Element child : xml.children()) {
-            boolean nameless =
+            boolean anonymousOnly =
                     switch (child.attribute("class", "")) {
                         case "lsb", "systemd", "service", "upstart", "nagios" -> true;
                         default -> false;
                     };
-            if (nameless || hasNamelessAgent(child)) {
+            if (anonymousOnly || hasAnonymousOnlyAgent(child)) {
                 return true;
             }
         }

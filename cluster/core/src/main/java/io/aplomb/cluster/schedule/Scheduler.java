@@ -33,9 +33,9 @@ public final class Scheduler {
     private static Decision decide(Cluster cluster) {
         String before = statusBefore(cluster);
         cluster.scores.addCapacities("Original", cluster.nodes);
-        new Criteria(cluster).applyHealth();
+        new NodeScoring(cluster).applyHealth();
         new ConstraintReader(cluster).readAll();
-        new Criteria(cluster).applyAll();
+        new NodeScoring(cluster).applyAll();
         new InternalConstraints(cluster).addAll();
         ConfigurationChanges changes = new ConfigurationChanges(cluster);
         changes.planAll();
@@ -65,7 +65,7 @@ public final class Scheduler {
             for (Node node : cluster.nodes) {
                 if (node.online && failures.effective(orphan, node, null).count() > 0) {
                     Action clear = expiry.clearFailures(orphan, node, "it is orphaned");
-                    orderings.actionThen(clear, orphan, Task.STOP, Kind.ORDERED);
+                    orderings.actionThen(clear, orphan, Task.STOP, OrderingFlags.ORDERED);
                 }
             }
         }

@@ -14,32 +14,32 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
         return new Scope(nodes(cluster, node), resources(cluster, resource));
     }
 
-    private static Optional<Set<String>> nodes(Cluster cluster, String word) {
-        if (word.isEmpty()) {
+    private static Optional<Set<String>> nodes(Cluster cluster, String nameOrTag) {
+        if (nameOrTag.isEmpty()) {
             return Optional.empty();
         }
-        Node node = cluster.node(word);
+        Node node = cluster.node(nameOrTag);
         return Optional.of(
                 node != null
                         ? Set.of(node.name)
-                        : Set.copyOf(cluster.tags.getOrDefault(word, List.of())));
+                        : Set.copyOf(cluster.tags.getOrDefault(nameOrTag, List.of())));
     }
 
-    private static Optional<Set<String>> resources(Cluster cluster, String word) {
-        if (word.isEmpty()) {
+    private static Optional<Set<String>> resources(Cluster cluster, String nameOrTag) {
+        if (nameOrTag.isEmpty()) {
             return Optional.empty();
         }
         Set<String> names = new LinkedHashSet<>();
         for (Resource resource : cluster.resources) {
             resource.eachInTree(
                     each -> {
-                        if (each.id.equals(word) || each.baseId().equals(word)) {
+                        if (each.id.equals(nameOrTag) || each.baseId().equals(nameOrTag)) {
                             names.add(shownName(each));
                         }
                     });
         }
         return Optional.of(
-                names.isEmpty() ? Set.copyOf(cluster.tags.getOrDefault(word, List.of())) : names);
+                names.isEmpty() ? Set.copyOf(cluster.tags.getOrDefault(nameOrTag, List.of())) : names);
     }
 
     /** Returns a resource's display name. Only unique clone instances have a number. */
@@ -71,7 +71,7 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
     }
 
     /** Returns whether the resource runs on a selected node. */
-    boolean isPlaceOf(Resource resource) {
+    boolean hasNodeOf(Resource resource) {
         return nodes.isEmpty() || resource.nodesNow().stream().anyMatch(node -> hasNode(node.name));
     }
 }

@@ -9,43 +9,43 @@ import org.jspecify.annotations.Nullable;
 /** Log of the placement scores, in the format of {@code crm_simulate --show-scores}. */
 final class ScoreLog {
     private final List<Line> lines = new ArrayList<>();
-    private final List<Told> told = new ArrayList<>();
+    private final List<OutputLine> output = new ArrayList<>();
 
     /** A score or utilization line. Lines are kept in the order in which they were logged. */
-    private record Told(boolean ofUtilization, String text) {}
+    private record OutputLine(boolean ofUtilization, String text) {}
 
     /** One score. @param text the formatted line */
     record Line(
             String resource, @Nullable String node, int score, boolean promotion, String text) {}
 
     void add(Resource resource) {
-        String what =
+        String function =
                 switch (resource) {
                     case Primitive _ -> "pcmk__primitive_assign";
                     case Group _ -> "pcmk__group_assign";
                     case CloneSet _ -> "pcmk__clone_allocate";
                 };
-        add(what, resource);
+        add(function, resource);
     }
 
-    private void add(String what, Resource resource) {
+    private void add(String function, Resource resource) {
         if (resource.orphan) {
             return;
         }
         resource.allowed.values().stream()
                 .sorted((a, b) -> NodeNames.BY_NAME.compare(a.node, b.node))
-                .forEach(candidate -> addLine(what, resource, candidate));
-        resource.children().forEach(child -> add(what, child));
+                .forEach(candidate -> addLine(function, resource, candidate));
+        resource.children().forEach(child -> add(function, child));
     }
 
-    private void addLine(String what, Resource resource, Candidate candidate) {
+    private void addLine(String function, Resource resource, Candidate candidate) {
         add(
                 new Line(
                         resource.id,
                         candidate.node.name,
                         candidate.score,
                         false,
-                        what
+                        function
                                 + ": "
                                 + resource.id
                                 + " allocation score on "
@@ -70,14 +70,14 @@ final class ScoreLog {
 
     private void add(Line line) {
         lines.add(line);
-        told.add(new Told(false, line.text()));
+        output.add(new OutputLine(false, line.text()));
     }
 
     /** Logs the current remaining capacity of each node. */
-    void addCapacities(String moment, List<Node> nodes) {
+    void addCapacities(String label, List<Node> nodes) {
         for (Node node : nodes) {
-            String text = moment + ": " + node.name + " capacity:" + amounts(node.capacity);
-            told.add(new Told(true, text));
+            String text = label + ": " + node.name + " capacity:" + amounts(node.capacity);
+            output.add(new OutputLine(true, text));
         }
     }
 
@@ -85,7 +85,7 @@ final class ScoreLog {
     void addUse(Primitive resource, Node node) {
         String where = resource.id + " utilization on " + node.name + ':';
         String text = "pcmk__finalize_assignment: " + where + amounts(resource.utilization);
-        told.add(new Told(true, text));
+        output.add(new OutputLine(true, text));
     }
 
     private static String amounts(Map<String, Integer> amounts) {
@@ -100,9 +100,9 @@ final class ScoreLog {
 
     /** Returns the score lines, the utilization lines, or both. */
     List<String> texts(boolean scores, boolean utilization) {
-        return told.stream()
+        return output.stream()
                 .filter(line -> line.ofUtilization() ? utilization : scores)
-                .map(Told::text)
+                .map(OutputLine::text)
                 .toList();
     }
 }

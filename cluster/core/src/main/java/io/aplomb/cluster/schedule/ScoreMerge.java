@@ -45,7 +45,7 @@ final class ScoreMerge {
             Group group, Map<Node, Candidate> scores, String attribute, float factor, Mode mode) {
         // The first member's scores already include those of the other members.
         merge(group.first(), scores, attribute, factor, mode);
-        for (Colocation colocation : List.copyOf(group.othersWith)) {
+        for (Colocation colocation : List.copyOf(group.colocationsAsPrimary)) {
             merge(
                     colocation.dependent(),
                     scores,
@@ -65,7 +65,7 @@ final class ScoreMerge {
         addMatching(work, source, attribute, factor, mode.positiveOnly);
         if (Candidate.anyUsable(work)) {
             List<Colocation> next =
-                    List.copyOf(mode.forward ? source.withOthers : source.othersWith);
+                    List.copyOf(mode.forward ? source.colocationsAsDependent : source.colocationsAsPrimary);
             float sign = factor < 0 ? -1 : 1;
             for (Colocation colocation : next) {
                 if (!mode.forward && !colocation.influence()) {

@@ -77,7 +77,7 @@ public record Settings(
     }
 
     /** Downgrades the suicide policy to stop for a partition that never had quorum. */
-    Settings wherePanicIsOf(boolean everQuorate) {
+    Settings withQuorumHistory(boolean everQuorate) {
         return everQuorate || noQuorumPolicy != QuorumPolicy.SUICIDE
                 ? this
                 : new Settings(
@@ -127,27 +127,27 @@ public record Settings(
                 score(values, "node-health-green", 0));
     }
 
-    private static int score(Map<String, String> values, String name, int otherwise) {
+    private static int score(Map<String, String> values, String name, int defaultValue) {
         String value = values.get(name);
-        return value == null ? otherwise : Scores.parse(value);
+        return value == null ? defaultValue : Scores.parse(value);
     }
 
-    private static boolean flag(Map<String, String> values, String name, boolean otherwise) {
-        return isTrue(values.get(name), otherwise);
+    private static boolean flag(Map<String, String> values, String name, boolean defaultValue) {
+        return isTrue(values.get(name), defaultValue);
     }
 
-    private static String text(Map<String, String> values, String name, String otherwise) {
-        return values.getOrDefault(name, otherwise);
+    private static String text(Map<String, String> values, String name, String defaultValue) {
+        return values.getOrDefault(name, defaultValue);
     }
 
-    private static long millis(Map<String, String> values, String name, long otherwise) {
+    private static long millis(Map<String, String> values, String name, long defaultValue) {
         String value = values.get(name);
-        return value == null ? otherwise : Intervals.millis(value);
+        return value == null ? defaultValue : Intervals.millis(value);
     }
 
-    static int number(@Nullable String text, int otherwise) {
+    static int number(@Nullable String text, int defaultValue) {
         if (text == null) {
-            return otherwise;
+            return defaultValue;
         }
         if (text.trim().equals("INFINITY") || text.trim().equals("+INFINITY")) {
             return Scores.INFINITY;
@@ -159,16 +159,16 @@ public record Settings(
         try {
             return Integer.parseInt(text.substring(0, end));
         } catch (NumberFormatException _) {
-            return otherwise;
+            return defaultValue;
         }
     }
 
     /** Parses one of Pacemaker's boolean values. Returns the default for anything else. */
-    static boolean isTrue(@Nullable String text, boolean otherwise) {
+    static boolean isTrue(@Nullable String text, boolean defaultValue) {
         return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "y", "1" -> true;
             case "false", "no", "off", "n", "0" -> false;
-            default -> otherwise;
+            default -> defaultValue;
         };
     }
 }

@@ -25,7 +25,7 @@ final class SimulatedStatus {
     }
 
     /** Returns the CIB as crm_simulate writes and displays it, with entries for cancellations. */
-    Element told() {
+    Element displayCib() {
         return cib;
     }
 
@@ -78,7 +78,7 @@ final class SimulatedStatus {
     }
 
     /** Merges duplicate resource entries in a node's history into the first one. Pacemaker updates a node's status as a whole and matches its parts by id. */
-    private static Element withTwinsMerged(Element list) {
+    private static Element withDuplicatesMerged(Element list) {
         Map<String, Element> merged = new LinkedHashMap<>();
         list.children().forEach(entry -> merged.merge(entry.id(), entry, SimulatedStatus::merge));
         if (merged.size() == list.children().size()) {
@@ -95,9 +95,9 @@ final class SimulatedStatus {
                         .toList());
     }
 
-    private static Element merge(Element entry, Element twin) {
+    private static Element merge(Element entry, Element duplicate) {
         Element merged = entry;
-        for (Element operation : twin.children()) {
+        for (Element operation : duplicate.children()) {
             merged =
                     merged.withChanged(
                             known -> known.id().equals(operation.id()),
@@ -128,10 +128,10 @@ final class SimulatedStatus {
         long known = list.children().stream().filter(child -> child.id().equals(id)).count();
         if (known > 1) {
             // Pacemaker does not choose between duplicate entries, and restarts the call count.
-            List<Element> all = withTwinsMerged(list.withChild(change.apply(fresh))).children();
+            List<Element> all = withDuplicatesMerged(list.withChild(change.apply(fresh))).children();
             return list.withChildren(all.subList(0, all.size() - 1));
         }
-        return withTwinsMerged(list.withChanged(child -> child.id().equals(id), fresh, change));
+        return withDuplicatesMerged(list.withChanged(child -> child.id().equals(id), fresh, change));
     }
 
     private Element withOperation(

@@ -39,8 +39,8 @@ final class Simulation {
     }
 
     /** Returns the resulting CIB in the form used for display. */
-    Element told() {
-        return status.told();
+    Element displayCib() {
+        return status.displayCib();
     }
 
     /** Returns whether all actions were executed, or a failure aborted the transition. */
@@ -53,8 +53,8 @@ final class Simulation {
         while (progress) {
             progress = false;
             for (Graph.Synapse synapse : graph.synapses()) {
-                boolean leftOut = aborted && !isMade(synapse);
-                if (!leftOut && !fired.contains(synapse) && isReady(synapse)) {
+                boolean skipped = aborted && !runsAfterAbort(synapse);
+                if (!skipped && !fired.contains(synapse) && isReady(synapse)) {
                     fired.add(synapse);
                     progress = true;
                     fire(synapse.action());
@@ -74,7 +74,7 @@ final class Simulation {
     }
 
     /** Returns whether an action is executed even after another has failed. */
-    private static boolean isMade(Graph.Synapse synapse) {
+    private static boolean runsAfterAbort(Graph.Synapse synapse) {
         return synapse.action().pseudo || synapse.priority() >= Scores.INFINITY;
     }
 

@@ -27,7 +27,7 @@ public final class StatusReport {
     }
 
     /** Display options for resources. @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to count resources by agent and node */
-    public record Shown(boolean inactive, boolean each, boolean brief) {}
+    public record DisplayOptions(boolean inactive, boolean each, boolean brief) {}
 
     /** A failed operation. @param entry its history entry */
     public record Failure(String resource, String node, Element entry) {}
@@ -36,7 +36,7 @@ public final class StatusReport {
     public record Ban(String id, String resource, String node, int score, boolean promotedOnly) {}
 
     /** The operation history of a resource on a node. @param resource the display name, without an instance number for anonymous clones @param entry the name in the history @param operations the history entries, oldest first @param failCount at most INFINITY; 0 if nothing failed @param lastFailureS in seconds since the epoch; 0 if unknown */
-    public record Done(
+    public record ResourceHistory(
             String resource,
             String entry,
             boolean orphan,
@@ -45,13 +45,13 @@ public final class StatusReport {
             long lastFailureS,
             List<Element> operations) {
         /** Copies the list. */
-        public Done {
+        public ResourceHistory {
             operations = List.copyOf(operations);
         }
     }
 
     /** The resource histories of a node. */
-    public record NodeHistory(String node, String id, List<Done> resources) {
+    public record NodeHistory(String node, String id, List<ResourceHistory> resources) {
         /** Copies the list. */
         public NodeHistory {
             resources = List.copyOf(resources);
@@ -85,7 +85,7 @@ public final class StatusReport {
     }
 
     /** Returns Pacemaker's description of the no-quorum policy. */
-    public String quorumPolicyInWords() {
+    public String quorumPolicyDescription() {
         return switch (cluster.settings.noQuorumPolicy()) {
             case STOP -> "Stop ALL resources";
             case FREEZE -> "Freeze resources";
@@ -139,17 +139,17 @@ public final class StatusReport {
     }
 
     /** Returns the resource list, in the same format as {@link #nodes}. */
-    public String resources(Shown shown) {
-        return StatusText.resources(cluster, text(shown));
+    public String resources(DisplayOptions visible) {
+        return StatusText.resources(cluster, text(visible));
     }
 
     /** Returns the resources that are not fully active; {@link #nodeLines} covers the rest. */
-    public String inactiveResources(Shown shown) {
-        return StatusText.inactiveResources(cluster, text(shown));
+    public String inactiveResources(DisplayOptions visible) {
+        return StatusText.inactiveResources(cluster, text(visible));
     }
 
-    private StatusText.Shown text(Shown shown) {
-        return new StatusText.Shown(true, shown.inactive(), shown.each(), shown.brief(), scope);
+    private StatusText.DisplayOptions text(DisplayOptions visible) {
+        return new StatusText.DisplayOptions(true, visible.inactive(), visible.each(), visible.brief(), scope);
     }
 
     /** Returns the status of each node. */
@@ -181,15 +181,15 @@ public final class StatusReport {
 
     /** Returns a node's non-internal attributes, sorted; empty if the node is offline. */
     public Map<String, String> attributes(String name) {
-        Map<String, String> shown = new LinkedHashMap<>();
+        Map<String, String> visible = new LinkedHashMap<>();
         Node node = cluster.node(name);
         if (node != null && node.online) {
             node.attributes.entrySet().stream()
                     .filter(entry -> !isInternal(entry.getKey()))
                     .sorted(Map.Entry.comparingByKey())
-                    .forEach(entry -> shown.put(entry.getKey(), entry.getValue()));
+                    .forEach(entry -> visible.put(entry.getKey(), entry.getValue()));
         }
-        return shown;
+        return visible;
     }
 
     /** Returns the value that a ping resource's attribute has when all its hosts respond; empty if no ping resource on the node sets the attribute. */
@@ -234,25 +234,25 @@ public final class StatusReport {
                                         .childOrEmpty("lrm_resources")
                                         .children()
                                         .stream()
-                                        .map(resource -> done(node, resource))
-                                        .filter(done -> scope.hasName(done.resource()))
+                                        .map(resource -> resourceHistory(node, resource))
+                                        .filter(resourceHistory -> scope.hasName(resourceHistory.resource()))
                                         .toList()));
             }
         }
         return all;
     }
 
-    private Done done(Node node, Element history) {
+    private ResourceHistory resourceHistory(Node node, Element history) {
         List<Element> operations = new ArrayList<>(history.children("lrm_rsc_op"));
-        operations.removeIf(StatusReport::saysNothing);
-        operations.sort(Comparator.comparingInt(StatusReport::turn));
+        operations.removeIf(StatusReport::isHidden);
+        operations.sort(Comparator.comparingInt(StatusReport::sortKey));
         Resource found = cluster.find(history.id());
         if (!(found instanceof Primitive primitive)) {
-            return new Done(
+            return new ResourceHistory(
                     history.id(), history.id(), found == null, Scores.INFINITY, 0, 0, operations);
         }
         FailCounts.Failures failures = new FailCounts(cluster).all(primitive, node);
-        return new Done(
+        return new ResourceHistory(
                 Scope.shownName(primitive),
                 history.id(),
                 primitive.orphan,
@@ -263,13 +263,13 @@ public final class StatusReport {
     }
 
     /** Returns the sort key of an entry. Pending operations have no call id and sort last. */
-    private static int turn(Element entry) {
+    private static int sortKey(Element entry) {
         int call = History.number(entry, "call-id", 0);
         return call < 0 ? Integer.MAX_VALUE : call;
     }
 
     /** Returns whether the entry is a notification, or a probe that found the resource stopped. */
-    private static boolean saysNothing(Element entry) {
+    private static boolean isHidden(Element entry) {
         int rc = History.number(entry, "rc-code", 0);
         return "notify".equals(entry.attribute("operation"))
                 || (History.isProbe(entry) && rc == OperationReader.RC_NOT_RUNNING);
@@ -330,9 +330,9 @@ public final class StatusReport {
 
     /** Returns a node's feature set. An Aplomb node that reports none has Aplomb's. */
     private String features(Node node) {
-        String told = node.attributes.get(FEATURES);
-        if (told != null) {
-            return told;
+        String reported = node.attributes.get(FEATURES);
+        if (reported != null) {
+            return reported;
         }
         return "aplomb".equals(cluster.settings.all().get("cluster-infrastructure"))
                 ? NodeStates.FEATURE_SET
@@ -376,11 +376,11 @@ public final class StatusReport {
         return elements(resource -> !resource.orphan && !resource.isActive(true));
     }
 
-    private List<Element> elements(Predicate<Resource> shown) {
+    private List<Element> elements(Predicate<Resource> visible) {
         return cluster.resources.stream()
-                .filter(shown)
+                .filter(visible)
                 .filter(scope::has)
-                .filter(resource -> !resource.isActive(false) || scope.isPlaceOf(resource))
+                .filter(resource -> !resource.isActive(false) || scope.hasNodeOf(resource))
                 .map(this::element)
                 .toList();
     }
@@ -443,7 +443,7 @@ public final class StatusReport {
         if (target != null) {
             element = element.with("target_role", target);
         }
-        List<Element> places =
+        List<Element> nodeElements =
                 primitive.runningOn.stream()
                         .map(
                                 node ->
@@ -459,8 +459,8 @@ public final class StatusReport {
                         .with("managed", Boolean.toString(primitive.managed))
                         .with("failed", Boolean.toString(primitive.failed))
                         .with("failure_ignored", Boolean.toString(primitive.failureIgnored))
-                        .with("nodes_running_on", Integer.toString(places.size()));
-        boolean looked = Task.MONITOR.equals(primitive.pendingTask);
-        return (looked ? element.with("pending", "Monitoring") : element).withChildren(places);
+                        .with("nodes_running_on", Integer.toString(nodeElements.size()));
+        boolean monitoring = Task.MONITOR.equals(primitive.pendingTask);
+        return (monitoring ? element.with("pending", "Monitoring") : element).withChildren(nodeElements);
     }
 }

@@ -13,37 +13,37 @@ final class StatusText {
     private final Cluster cluster;
     private final StringBuilder text = new StringBuilder();
 
-    private final Shown shown;
+    private final DisplayOptions options;
 
-    private StatusText(Cluster cluster, Shown shown) {
+    private StatusText(Cluster cluster, DisplayOptions options) {
         this.cluster = cluster;
-        this.shown = shown;
+        this.options = options;
     }
 
     /** Display options for resources. @param pending whether to show pending operations @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to only count standalone primitives and group members */
-    record Shown(boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {
+    record DisplayOptions(boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {
         /** Shows everything. */
-        static final Shown ALL = new Shown(true, true, false, false, Scope.ALL);
+        static final DisplayOptions ALL = new DisplayOptions(true, true, false, false, Scope.ALL);
     }
 
     /** Returns the lines of all resources. */
-    static String resources(Cluster cluster, Shown shown) {
-        StatusText status = new StatusText(cluster, shown);
-        if (shown.brief) {
-            List<Primitive> alone = new ArrayList<>();
+    static String resources(Cluster cluster, DisplayOptions options) {
+        StatusText status = new StatusText(cluster, options);
+        if (options.brief) {
+            List<Primitive> standalone = new ArrayList<>();
             for (Resource resource : cluster.resources) {
-                if (resource instanceof Primitive primitive && shown.scope.has(primitive)) {
-                    alone.add(primitive);
+                if (resource instanceof Primitive primitive && options.scope.has(primitive)) {
+                    standalone.add(primitive);
                 }
             }
-            status.items(BriefText.lines(alone, shown.inactive), "  ");
+            status.items(BriefText.lines(standalone, options.inactive), "  ");
         }
         for (Resource resource : cluster.resources) {
             boolean active = resource.isActive(false);
             boolean hidden =
-                    (shown.brief && resource instanceof Primitive)
-                            || (active ? !shown.scope.isPlaceOf(resource) : !shown.inactive);
-            if (!hidden && isShown(resource) && shown.scope.has(resource)) {
+                    (options.brief && resource instanceof Primitive)
+                            || (active ? !options.scope.hasNodeOf(resource) : !options.inactive);
+            if (!hidden && isShown(resource) && options.scope.has(resource)) {
                 status.resource(resource, "  ");
             }
         }
@@ -51,11 +51,11 @@ final class StatusText {
     }
 
     /** Returns the lines of the resources that are not fully active. */
-    static String inactiveResources(Cluster cluster, Shown shown) {
-        StatusText status = new StatusText(cluster, shown);
+    static String inactiveResources(Cluster cluster, DisplayOptions options) {
+        StatusText status = new StatusText(cluster, options);
         for (Resource resource : cluster.resources) {
             boolean hidden = resource.isActive(true) || resource.orphan;
-            if (!hidden && isShown(resource) && shown.scope.has(resource)) {
+            if (!hidden && isShown(resource) && options.scope.has(resource)) {
                 status.resource(resource, "  ");
             }
         }
@@ -68,30 +68,30 @@ final class StatusText {
 
     /** Returns the node list. A node in a special state gets its own line. */
     static String nodes(Cluster cluster, Scope scope) {
-        StatusText status = new StatusText(cluster, new Shown(true, true, false, false, scope));
+        StatusText status = new StatusText(cluster, new DisplayOptions(true, true, false, false, scope));
         status.nodeList("  ");
         return status.text.toString();
     }
 
     /** Returns the pending state of a resource, such as "Starting", or null. */
     static @Nullable String pendingRole(Cluster cluster, Primitive primitive) {
-        return new StatusText(cluster, Shown.ALL).pendingState(primitive.pendingTask);
+        return new StatusText(cluster, DisplayOptions.ALL).pendingState(primitive.pendingTask);
     }
 
     /** Returns a node's state, as in {@code Node node1: online}. */
     static String nodeState(Cluster cluster, Node node) {
-        return new StatusText(cluster, Shown.ALL).nodeStatus(node);
+        return new StatusText(cluster, DisplayOptions.ALL).nodeStatus(node);
     }
 
     /** Returns a resource's line as shown below its node. */
     static String lineOn(Cluster cluster, Primitive primitive) {
-        return new StatusText(cluster, Shown.ALL).line(primitive, false);
+        return new StatusText(cluster, DisplayOptions.ALL).line(primitive, false);
     }
 
     /** Returns the node and resource lists, optionally with pending operations. */
     static String of(Cluster cluster, boolean showPending) {
         StatusText status =
-                new StatusText(cluster, new Shown(showPending, true, false, false, Scope.ALL));
+                new StatusText(cluster, new DisplayOptions(showPending, true, false, false, Scope.ALL));
         if (!cluster.nodes.isEmpty()) {
             status.nodes();
             status.text.append('\n');
@@ -174,7 +174,7 @@ final class StatusText {
         List<String> online = new ArrayList<>();
         List<String> offline = new ArrayList<>();
         for (Node node : cluster.nodes) {
-            if (!shown.scope.hasNode(node.name)) {
+            if (!options.scope.hasNode(node.name)) {
                 continue;
             }
             if (node.remote) {
@@ -254,11 +254,11 @@ final class StatusText {
         List<String> flags = new ArrayList<>();
         List<Primitive> members =
                 group.members.stream()
-                        .filter(member -> shown.inactive || member.isActive(false))
-                        .filter(member -> shown.scope.has(member))
+                        .filter(member -> options.inactive || member.isActive(false))
+                        .filter(member -> options.scope.has(member))
                         .toList();
         int hidden =
-                shown.inactive
+                options.inactive
                         ? 0
                         : (int)
                                 group.members.stream()
@@ -270,7 +270,7 @@ final class StatusText {
         flags.addAll(groupFlags(group));
         flags(flags);
         text.append(":\n");
-        if (shown.brief) {
+        if (options.brief) {
             items(BriefText.lines(group.members, true), indent + "  ");
         } else {
             members.forEach(member -> resource(member, indent + "  "));
@@ -310,9 +310,9 @@ final class StatusText {
         List<Node> promoted = new ArrayList<>();
         List<Node> started = new ArrayList<>();
         for (Resource instance : clone.instances) {
-            Node place = shown.each ? null : simplePlace(clone, instance);
-            if (place != null) {
-                (instance.roleNow() == Role.PROMOTED ? promoted : started).add(place);
+            Node location = options.each ? null : summaryNode(clone, instance);
+            if (location != null) {
+                (instance.roleNow() == Role.PROMOTED ? promoted : started).add(location);
             } else if (mustBeShown(clone, instance)) {
                 resource(instance, indent + "  ");
             }
@@ -320,8 +320,8 @@ final class StatusText {
         String inner = indent + "  ";
         list(inner, "Promoted", names(promoted));
         list(inner, clone.promotable ? promotableTitle(clone) : "Started", names(started));
-        if (shown.inactive
-                && !shown.each
+        if (options.inactive
+                && !options.each
                 && !clone.unique
                 && clone.max > promoted.size() + started.size()) {
             stopped(clone, inner);
@@ -340,7 +340,7 @@ final class StatusText {
 
     private List<String> names(List<Node> nodes) {
         return nodes.stream()
-                .filter(node -> shown.scope.hasNode(node.name))
+                .filter(node -> options.scope.hasNode(node.name))
                 .sorted(NodeNames.BY_NAME)
                 .map(node -> node.name)
                 .toList();
@@ -348,7 +348,7 @@ final class StatusText {
 
     private boolean mustBeShown(CloneSet clone, Resource instance) {
         boolean active = instance.isActive(false);
-        if (shown.each) {
+        if (options.each) {
             return true;
         }
         if (clone.unique) {
@@ -358,36 +358,36 @@ final class StatusText {
     }
 
     private boolean isPending(Resource instance) {
-        return shown.pending
+        return options.pending
                 && instance instanceof Primitive primitive
                 && primitive.pendingTask != null
                 && !primitive.pendingTask.equals("probe");
     }
 
     /** Returns the node of an instance that needs no line of its own, or null. */
-    private @Nullable Node simplePlace(CloneSet clone, Resource instance) {
+    private @Nullable Node summaryNode(CloneSet clone, Resource instance) {
         if (clone.unique || isPending(instance) || !instance.isActive(false)) {
             return null;
         }
-        boolean[] odd = new boolean[1];
+        boolean[] special = new boolean[1];
         instance.eachPrimitive(
-                primitive -> odd[0] |= primitive.orphan || !primitive.managed || primitive.failed);
-        if (odd[0] || instance.orphan || !instance.managed || !instance.isActive(true)) {
+                primitive -> special[0] |= primitive.orphan || !primitive.managed || primitive.failed);
+        if (special[0] || instance.orphan || !instance.managed || !instance.isActive(true)) {
             return null;
         }
-        var places = instance.nodesNow();
-        if (places.size() != 1) {
+        var locations = instance.nodesNow();
+        if (locations.size() != 1) {
             return null;
         }
-        Node place = places.iterator().next();
-        return !place.online && place.unclean ? null : place;
+        Node location = locations.iterator().next();
+        return !location.online && location.unclean ? null : location;
     }
 
     private void stopped(CloneSet clone, String indent) {
         String plain = configuredRole(clone) == Role.STOPPED ? "Stopped (disabled)" : "Stopped";
         Map<String, List<String>> byState = new LinkedHashMap<>();
         for (Node node : cluster.nodes) {
-            if (shown.scope.hasNode(node.name)
+            if (options.scope.hasNode(node.name)
                     && !clone.runningOn.contains(node)
                     && concerns(clone, node)) {
                 String probe = failedProbe(clone, node);
@@ -433,7 +433,7 @@ final class StatusText {
         }
         if (withNode && several) {
             line.append(" [");
-            primitive.runningOn.forEach(place -> line.append(' ').append(place.name));
+            primitive.runningOn.forEach(location -> line.append(' ').append(location.name));
             line.append(" ]");
         }
         return line.toString();
@@ -459,7 +459,7 @@ final class StatusText {
     }
 
     private @Nullable String pendingState(@Nullable String task) {
-        return switch (task == null || !shown.pending ? "" : task) {
+        return switch (task == null || !options.pending ? "" : task) {
             case Task.START -> "Starting";
             case Task.STOP -> "Stopping";
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> "Migrating";
@@ -477,7 +477,7 @@ final class StatusText {
         if (primitive.lockedTo != null && primitive.runningOn.isEmpty()) {
             flags.add("LOCKED");
         }
-        if (shown.pending && Task.MONITOR.equals(primitive.pendingTask)) {
+        if (options.pending && Task.MONITOR.equals(primitive.pendingTask)) {
             flags.add("Monitoring");
         }
         Role target = Role.parse(primitive.meta("target-role"));

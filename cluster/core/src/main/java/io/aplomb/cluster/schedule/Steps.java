@@ -13,13 +13,13 @@ final class Steps {
 
     private final Cluster cluster;
     private final Digests digests;
-    private final GraphXml words;
+    private final GraphXml graphXml;
     private final Map<Resource, Map<String, String>> instances = new HashMap<>();
 
     private Steps(Cluster cluster) {
         this.cluster = cluster;
         this.digests = new Digests(cluster);
-        this.words = new GraphXml(cluster);
+        this.graphXml = new GraphXml(cluster);
     }
 
     static List<Step> of(Cluster cluster, Graph graph) {
@@ -31,7 +31,7 @@ final class Steps {
 
     private Step step(Graph.Synapse synapse) {
         Action action = synapse.action();
-        Map<String, String> parameters = words.attributes(action);
+        Map<String, String> parameters = graphXml.attributes(action);
         addInstances(action, parameters);
         addStopTimeout(action, parameters);
         Element agent =
@@ -40,7 +40,7 @@ final class Steps {
                         : Element.of("primitive", Map.of());
         return new Step(
                 action.number,
-                what(action),
+                kind(action),
                 action.key,
                 action.task,
                 action.node == null ? null : action.node.name,
@@ -74,16 +74,16 @@ final class Steps {
         }
     }
 
-    private static Step.What what(Action action) {
+    private static Step.Kind kind(Action action) {
         if (action.pseudo) {
-            return Step.What.MOMENT;
+            return Step.Kind.PSEUDO;
         }
         return switch (action.task) {
-            case Task.FENCE -> Step.What.FENCE;
-            case Task.SHUTDOWN -> Step.What.SHUTDOWN;
-            case Task.CLEAR_FAILURES -> Step.What.CLEAR_FAILURES;
-            case Task.HISTORY_DELETE, Task.DELETE -> Step.What.FORGET;
-            default -> Step.What.OPERATION;
+            case Task.FENCE -> Step.Kind.FENCE;
+            case Task.SHUTDOWN -> Step.Kind.SHUTDOWN;
+            case Task.CLEAR_FAILURES -> Step.Kind.CLEAR_FAILURES;
+            case Task.HISTORY_DELETE, Task.DELETE -> Step.Kind.FORGET;
+            default -> Step.Kind.OPERATION;
         };
     }
 

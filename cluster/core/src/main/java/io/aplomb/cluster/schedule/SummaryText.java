@@ -10,7 +10,7 @@ final class SummaryText {
     private final StringBuilder text = new StringBuilder();
 
     /** One change to one resource. */
-    record Change(String what, String resource, String details, String reason) {}
+    record Change(String verb, String resource, String details, String reason) {}
 
     private SummaryText() {}
 
@@ -30,7 +30,7 @@ final class SummaryText {
             summary.text.append(
                     ("  * %-8s   %-" + nameWidth + "s   ( %" + detailWidth + "s )%s%s%n")
                             .formatted(
-                                    change.what,
+                                    change.verb,
                                     change.resource,
                                     change.details,
                                     change.reason.isEmpty() ? "" : "  ",
@@ -179,23 +179,23 @@ final class SummaryText {
     }
 
     private void change(
-            String what,
+            String verb,
             Primitive resource,
             @Nullable Node origin,
             @Nullable Node destination,
             @Nullable Action action,
-            @Nullable Action because) {
+            @Nullable Action cause) {
         if (action == null || (origin == null && destination == null)) {
             return;
         }
-        Action source = because == null ? action : because;
+        Action source = cause == null ? action : cause;
         String reason = "";
         if (source.reason != null) {
             reason = "due to " + source.reason + (action.runnable ? "" : " (blocked)");
         } else if (!action.runnable) {
             reason = "blocked";
         }
-        changes.add(new Change(what, resource.id, details(resource, origin, destination), reason));
+        changes.add(new Change(verb, resource.id, details(resource, origin, destination), reason));
     }
 
     private static String details(

@@ -80,7 +80,7 @@ final class TicketReader {
         for (Node node : cluster.nodes) {
             resource.eachInTree(
                     each ->
-                            each.note(
+                            each.addContribution(
                                     Contribution.Cause.TICKET,
                                     ticket.id(),
                                     node,

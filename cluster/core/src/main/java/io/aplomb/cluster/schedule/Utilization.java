@@ -9,12 +9,12 @@ import java.util.Set;
 final class Utilization {
     private Utilization() {}
 
-    static boolean counts(Cluster cluster) {
+    static boolean isEnabled(Cluster cluster) {
         return !cluster.settings.placementStrategy().equals("default");
     }
 
     /** Returns a positive value if the first node has more free capacity than the other in more attributes. */
-    static int compareRoom(Node one, Node other) {
+    static int compareCapacity(Node one, Node other) {
         Set<String> kinds = new HashSet<>(one.capacity.keySet());
         kinds.addAll(other.capacity.keySet());
         int more = 0;
@@ -37,11 +37,11 @@ final class Utilization {
         return true;
     }
 
-    static void take(Primitive resource, Node node) {
+    static void consume(Primitive resource, Node node) {
         change(resource, node, -1);
     }
 
-    static void giveBack(Primitive resource, Node node) {
+    static void release(Primitive resource, Node node) {
         change(resource, node, 1);
     }
 
@@ -53,7 +53,7 @@ final class Utilization {
 
     /** Bans the nodes with too little capacity for the resource and the resources colocated with it. */
     static void banFullNodes(Cluster cluster, Primitive resource) {
-        if (!counts(cluster)) {
+        if (!isEnabled(cluster)) {
             return;
         }
         Set<Resource> together = new HashSet<>();
@@ -85,12 +85,12 @@ final class Utilization {
         if (!together.add(resource)) {
             return;
         }
-        for (Colocation colocation : resource.withOthers) {
+        for (Colocation colocation : resource.colocationsAsDependent) {
             if (colocation.mandatory()) {
                 collect(colocation.primary(), together);
             }
         }
-        for (Colocation colocation : resource.othersWith) {
+        for (Colocation colocation : resource.colocationsAsPrimary) {
             if (colocation.mandatory() && !(colocation.dependent() instanceof CloneSet)) {
                 collect(colocation.dependent(), together);
             }

@@ -32,18 +32,18 @@ public final class Injection {
     }
 
     /** Applies changes to a CIB. @param nowS the time recorded for failures, in seconds since the epoch */
-    public static Injected apply(Element cib, List<Change> changes, long nowS) {
+    public static Injected apply(Element cib, List<InjectedChange> changes, long nowS) {
         Injection injection = new Injection(cib, nowS);
         changes.stream()
-                .sorted(Comparator.comparing(Change::what))
+                .sorted(Comparator.comparing(InjectedChange::kind))
                 .forEachOrdered(injection::apply);
         return new Injected(injection.cib, injection.lines, injection.problems);
     }
 
-    private void apply(Change change) {
+    private void apply(InjectedChange change) {
         lines.add(change.line());
         String subject = change.subject();
-        switch (change.what()) {
+        switch (change.kind()) {
             case QUORUM -> cib = cib.with("have-quorum", subject);
             case WATCHDOG -> cib = StatusEdits.property(cib, "have-watchdog", subject);
             case NODE_UP -> cib = StatusEdits.nodeUp(cib, subject);
@@ -67,7 +67,7 @@ public final class Injection {
     }
 
     private void operation(String text) {
-        Optional<OperationResult> parsed = OperationResult.parse(text);
+        Optional<InjectedResult> parsed = InjectedResult.parse(text);
         if (parsed.isEmpty()) {
             problems.add(
                     "'"
@@ -75,7 +75,7 @@ public final class Injection {
                             + "' is not a valid operation result; write it as vip_monitor_10000@node1=7");
             return;
         }
-        OperationResult result = parsed.get();
+        InjectedResult result = parsed.get();
         Map<String, Element> primitives = primitives(cib);
         Element primitive = primitives.get(withoutInstance(result.resource()));
         if (primitive == null) {
@@ -85,7 +85,7 @@ public final class Injection {
         onNode(result.node(), () -> operation(result, primitive));
     }
 
-    private void operation(OperationResult result, Element primitive) {
+    private void operation(InjectedResult result, Element primitive) {
         if (result.countsAsFailure()) {
             String about = result.resource() + '#' + result.operation();
             attribute(result.node(), "fail-count-" + about, "value++");

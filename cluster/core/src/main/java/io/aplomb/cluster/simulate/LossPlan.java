@@ -2,7 +2,7 @@ package io.aplomb.cluster.simulate;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.Decision;
-import io.aplomb.cluster.schedule.Picture;
+import io.aplomb.cluster.schedule.ClusterStatus;
 import io.aplomb.cluster.schedule.Scheduler;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -20,16 +20,16 @@ public final class LossPlan {
 
     private final Element cib;
     private final OffsetDateTime now;
-    private final Picture before;
+    private final ClusterStatus before;
 
     /** The stable state without any loss. Resources that are stopped there are not attributed to a loss. */
-    private final Picture settled;
+    private final ClusterStatus settled;
 
     private LossPlan(Element cib, OffsetDateTime now) {
         this.cib = cib;
         this.now = now;
-        this.before = Picture.of(cib, now);
-        this.settled = Picture.of(follow(cib), now);
+        this.before = ClusterStatus.of(cib, now);
+        this.settled = ClusterStatus.of(runToStableState(cib), now);
     }
 
     /** Whether the lost nodes are fenced. */
@@ -86,8 +86,8 @@ public final class LossPlan {
     private Plan plan() {
         List<String> nodes =
                 before.machines().stream()
-                        .filter(Picture.Machine::online)
-                        .map(Picture.Machine::name)
+                        .filter(ClusterStatus.NodeStatus::online)
+                        .map(ClusterStatus.NodeStatus::name)
                         .toList();
         List<Loss> losses = new ArrayList<>();
         nodes.forEach(node -> losses.add(lose(List.of(node))));
@@ -109,11 +109,11 @@ public final class LossPlan {
                         .filter(machine -> machine.online() && !lost.contains(machine.name()))
                         .count();
         boolean quorum = before.quorum() && isQuorum(left, before.machines().size());
-        List<Change> changes = new ArrayList<>();
-        changes.add(new Change(Change.What.QUORUM, Boolean.toString(quorum)));
-        lost.forEach(node -> changes.add(new Change(Change.What.NODE_FAIL, node)));
+        List<InjectedChange> changes = new ArrayList<>();
+        changes.add(new InjectedChange(InjectedChange.Kind.QUORUM, Boolean.toString(quorum)));
+        lost.forEach(node -> changes.add(new InjectedChange(InjectedChange.Kind.NODE_FAIL, node)));
         Element state = Injection.apply(cib, changes, now.toEpochSecond()).cib();
-        Picture after = left == 0 ? nothingLeft() : Picture.of(follow(state), now);
+        ClusterStatus after = left == 0 ? nothingLeft() : ClusterStatus.of(runToStableState(state), now);
         Fencing fencing = left == 0 ? Fencing.NOT_DONE : fencing(after, lost, quorum);
         List<String> twice = left == 0 ? List.of() : twice(after, lost, fencing);
         return new Loss(
@@ -129,11 +129,11 @@ public final class LossPlan {
         return left * 2 > all || (all == 2 && left == 1);
     }
 
-    private Picture nothingLeft() {
-        return new Picture(false, before.fencing(), List.of(), List.of());
+    private ClusterStatus nothingLeft() {
+        return new ClusterStatus(false, before.fencing(), List.of(), List.of());
     }
 
-    private Element follow(Element start) {
+    private Element runToStableState(Element start) {
         Element state = start;
         for (int i = 0; i < MAX_TRANSITIONS; i++) {
             Decision decision = Scheduler.decide(state, now);
@@ -145,7 +145,7 @@ public final class LossPlan {
         return state;
     }
 
-    private static Fencing fencing(Picture after, List<String> lost, boolean quorum) {
+    private static Fencing fencing(ClusterStatus after, List<String> lost, boolean quorum) {
         boolean unsure =
                 after.machines().stream()
                         .anyMatch(machine -> lost.contains(machine.name()) && machine.unclean());
@@ -158,26 +158,26 @@ public final class LossPlan {
     }
 
     /** Returns the names of the resources, and promoted roles, that are active on the remaining nodes. */
-    private static Set<String> alive(Picture picture, List<String> lost) {
+    private static Set<String> alive(ClusterStatus status, List<String> lost) {
         Set<String> names = new TreeSet<>();
-        for (Picture.Copy copy : picture.copies()) {
-            if (lost.containsAll(copy.nodes())) {
+        for (ClusterStatus.ResourceInstance instance : status.instances()) {
+            if (lost.containsAll(instance.nodes())) {
                 continue;
             }
-            names.add(name(copy));
-            if (copy.promoted()) {
-                names.add(name(copy) + " (promoted)");
+            names.add(name(instance));
+            if (instance.promoted()) {
+                names.add(name(instance) + " (promoted)");
             }
         }
         return names;
     }
 
     /** Returns the primitive's own name, which distinguishes the members of a cloned group. */
-    private static String name(Picture.Copy copy) {
-        return copy.resource();
+    private static String name(ClusterStatus.ResourceInstance instance) {
+        return instance.resource();
     }
 
-    private List<String> stopped(Picture after, List<String> lost) {
+    private List<String> stopped(ClusterStatus after, List<String> lost) {
         Set<String> names = alive(settled, List.of());
         names.removeAll(alive(after, lost));
         // Do not also list the promoted role of a clone that stopped entirely.
@@ -188,17 +188,17 @@ public final class LossPlan {
         return List.copyOf(names);
     }
 
-    private List<Overload> overloads(Picture after) {
-        return byUtilization() ? tooMuchNeeded(after) : tooMany(after);
+    private List<Overload> overloads(ClusterStatus after) {
+        return byUtilization() ? overCapacity(after) : overShare(after);
     }
 
-    private static List<Overload> tooMuchNeeded(Picture after) {
+    private static List<Overload> overCapacity(ClusterStatus after) {
         List<Overload> overloads = new ArrayList<>();
-        for (Picture.Machine machine : after.machines()) {
+        for (ClusterStatus.NodeStatus machine : after.machines()) {
             Map<String, Integer> used = new TreeMap<>();
-            for (Picture.Copy copy : after.copies()) {
-                if (machine.online() && copy.nodes().contains(machine.name())) {
-                    copy.needs().forEach((kind, amount) -> used.merge(kind, amount, Integer::sum));
+            for (ClusterStatus.ResourceInstance instance : after.instances()) {
+                if (machine.online() && instance.nodes().contains(machine.name())) {
+                    instance.needs().forEach((kind, amount) -> used.merge(kind, amount, Integer::sum));
                 }
             }
             used.forEach(
@@ -213,13 +213,13 @@ public final class LossPlan {
     }
 
     /** Returns the nodes with more than twice an even share of the resources. Used if there are no capacities. */
-    private static List<Overload> tooMany(Picture after) {
+    private static List<Overload> overShare(ClusterStatus after) {
         Map<String, Integer> counts = new TreeMap<>();
         after.machines().stream()
-                .filter(Picture.Machine::online)
+                .filter(ClusterStatus.NodeStatus::online)
                 .forEach(machine -> counts.put(machine.name(), 0));
-        for (Picture.Copy copy : after.copies()) {
-            copy.nodes().forEach(node -> counts.computeIfPresent(node, (_, count) -> count + 1));
+        for (ClusterStatus.ResourceInstance instance : after.instances()) {
+            instance.nodes().forEach(node -> counts.computeIfPresent(node, (_, count) -> count + 1));
         }
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
         int share = counts.isEmpty() ? 0 : (all + counts.size() - 1) / counts.size();
@@ -230,54 +230,54 @@ public final class LossPlan {
     }
 
     /** Returns the resources that are active in two places afterwards, or that restart elsewhere while their lost node is not fenced and may only be partitioned. */
-    private List<String> twice(Picture after, List<String> lost, Fencing fencing) {
+    private List<String> twice(ClusterStatus after, List<String> lost, Fencing fencing) {
         Set<String> names = new TreeSet<>();
-        for (Picture.Copy copy : after.copies()) {
-            if (copy.nodes().size() > 1) {
-                names.add(copy.id());
+        for (ClusterStatus.ResourceInstance instance : after.instances()) {
+            if (instance.nodes().size() > 1) {
+                names.add(instance.id());
             }
         }
         if (fencing == Fencing.DONE) {
             return List.copyOf(names);
         }
         Set<String> onLost =
-                before.copies().stream()
-                        .filter(copy -> copy.cloneSet().isEmpty())
-                        .filter(copy -> copy.nodes().stream().anyMatch(lost::contains))
-                        .map(Picture.Copy::id)
+                before.instances().stream()
+                        .filter(instance -> instance.cloneSet().isEmpty())
+                        .filter(instance -> instance.nodes().stream().anyMatch(lost::contains))
+                        .map(ClusterStatus.ResourceInstance::id)
                         .collect(Collectors.toSet());
-        for (Picture.Copy copy : after.copies()) {
-            if (onLost.contains(copy.id()) && !lost.containsAll(copy.nodes())) {
-                names.add(copy.id());
+        for (ClusterStatus.ResourceInstance instance : after.instances()) {
+            if (onLost.contains(instance.id()) && !lost.containsAll(instance.nodes())) {
+                names.add(instance.id());
             }
         }
         promotedTwice(after, lost).forEach(names::add);
         return List.copyOf(names);
     }
 
-    private List<String> promotedTwice(Picture after, List<String> lost) {
+    private List<String> promotedTwice(ClusterStatus after, List<String> lost) {
         Set<String> onLost =
-                before.copies().stream()
-                        .filter(Picture.Copy::promoted)
-                        .filter(copy -> copy.nodes().stream().anyMatch(lost::contains))
-                        .map(Picture.Copy::resource)
+                before.instances().stream()
+                        .filter(ClusterStatus.ResourceInstance::promoted)
+                        .filter(instance -> instance.nodes().stream().anyMatch(lost::contains))
+                        .map(ClusterStatus.ResourceInstance::resource)
                         .collect(Collectors.toSet());
-        return after.copies().stream()
-                .filter(copy -> copy.promoted() && onLost.contains(copy.resource()))
-                .filter(copy -> copy.nodes().stream().noneMatch(lost::contains))
-                .filter(copy -> !wasPromotedElsewhere(copy, lost))
-                .map(copy -> copy.resource() + " (promoted)")
+        return after.instances().stream()
+                .filter(instance -> instance.promoted() && onLost.contains(instance.resource()))
+                .filter(instance -> instance.nodes().stream().noneMatch(lost::contains))
+                .filter(instance -> !wasPromotedElsewhere(instance, lost))
+                .map(instance -> instance.resource() + " (promoted)")
                 .distinct()
                 .toList();
     }
 
-    private boolean wasPromotedElsewhere(Picture.Copy now, List<String> lost) {
-        return before.copies().stream()
+    private boolean wasPromotedElsewhere(ClusterStatus.ResourceInstance now, List<String> lost) {
+        return before.instances().stream()
                 .anyMatch(
-                        copy ->
-                                copy.promoted()
-                                        && copy.resource().equals(now.resource())
-                                        && copy.nodes().equals(now.nodes())
-                                        && copy.nodes().stream().noneMatch(lost::contains));
+                        instance ->
+                                instance.promoted()
+                                        && instance.resource().equals(now.resource())
+                                        && instance.nodes().equals(now.nodes())
+                                        && instance.nodes().stream().noneMatch(lost::contains));
     }
 }

@@ -102,11 +102,11 @@ final class StatusEdits {
                         pair.with(
                                 "value",
                                 value.equals("value++")
-                                        ? oneMore(pair.attribute("value", "0"))
+                                        ? incremented(pair.attribute("value", "0"))
                                         : value));
     }
 
-    private static String oneMore(String count) {
+    private static String incremented(String count) {
         try {
             return Integer.toString(Integer.parseInt(count) + 1);
         } catch (NumberFormatException _) {
@@ -157,7 +157,7 @@ final class StatusEdits {
     }
 
     /** Records an operation result in a node's history. @param agent supplies the agent's class, provider and type */
-    static Element history(Element cib, OperationResult result, Element agent, long nowS) {
+    static Element history(Element cib, InjectedResult result, Element agent, long nowS) {
         Element fresh = element("lrm_resource", "id", result.resource());
         for (String part : new String[] {"class", "provider", "type"}) {
             String value = agent.attribute(part);
@@ -177,7 +177,7 @@ final class StatusEdits {
                                                 known -> withOperation(known, result, nowS))));
     }
 
-    private static Element withOperation(Element entry, OperationResult result, long nowS) {
+    private static Element withOperation(Element entry, InjectedResult result, long nowS) {
         int call = 1;
         for (Element known : entry.children("lrm_rsc_op")) {
             call = Math.max(call, number(known.attribute("call-id", "0")) + 1);
@@ -203,7 +203,7 @@ final class StatusEdits {
                 known -> known.withAttributesOf(operation));
     }
 
-    private static Element operation(String id, OperationResult result, int call, long nowS) {
+    private static Element operation(String id, InjectedResult result, int call, long nowS) {
         String transition = call + ":-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", id);

@@ -15,11 +15,11 @@ public final class WhatIf {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'");
 
     private final Element cib;
-    private final Question question;
+    private final Request request;
 
-    private WhatIf(Element cib, Question question) {
+    private WhatIf(Element cib, Request request) {
         this.cib = cib;
-        this.question = question;
+        this.request = request;
     }
 
     /** How far a simulation runs. */
@@ -32,8 +32,8 @@ public final class WhatIf {
         SIMULATE
     }
 
-    /** The effective time of a simulation. @param said the time as the user wrote it; empty if it comes from the CIB or the clock */
-    public record Time(OffsetDateTime now, Origin origin, Optional<String> said) {
+    /** The effective time of a simulation. @param optionText the time as the user wrote it; empty if it comes from the CIB or the clock */
+    public record Time(OffsetDateTime now, Origin origin, Optional<String> optionText) {
 
         /** The source of the time. */
         public enum Origin {
@@ -49,53 +49,53 @@ public final class WhatIf {
                         "Using the original execution date of: "
                                 + now.withOffsetSameInstant(ZoneOffset.UTC).format(DATE)
                                 + '\n';
-                case OPTION -> "Setting effective cluster time: " + said.orElse("") + '\n';
+                case OPTION -> "Setting effective cluster time: " + optionText.orElse("") + '\n';
             };
         }
     }
 
     /** The parameters of a simulation. @param failing the actions that fail, such as {@code vip_stop_0@node1=1} @param scores whether to show scores @param utilization whether to show capacities */
-    public record Question(
+    public record Request(
             Time time,
             Depth depth,
-            List<Change> changes,
+            List<InjectedChange> changes,
             List<String> failing,
             boolean scores,
             boolean utilization) {
-        public Question {
+        public Request {
             changes = List.copyOf(changes);
             failing = List.copyOf(failing);
         }
     }
 
     /** The result of a simulation. @param text the output, in Pacemaker's fancy form @param scores the output lines that show scores and capacities @param input the CIB with the changes injected @param output the final CIB; the same as the input if no transition was simulated @param decision empty if the scheduler did not run @param problems the errors; if there are any, the other components are meaningless */
-    public record Answer(
+    public record Result(
             String text,
             List<String> scores,
             Element input,
             Element output,
             Optional<Decision> decision,
             List<String> problems) {
-        public Answer {
+        public Result {
             scores = List.copyOf(scores);
             problems = List.copyOf(problems);
         }
     }
 
     /** Runs a simulation on a CIB. */
-    public static Answer ask(Element cib, Question question) {
-        return new WhatIf(cib, question).answer();
+    public static Result run(Element cib, Request request) {
+        return new WhatIf(cib, request).simulate();
     }
 
-    private Answer answer() {
-        OffsetDateTime now = question.time().now();
-        String date = question.time().line();
-        Injection.Injected injected = Injection.apply(cib, question.changes(), now.toEpochSecond());
+    private Result simulate() {
+        OffsetDateTime now = request.time().now();
+        String date = request.time().line();
+        Injection.Injected injected = Injection.apply(cib, request.changes(), now.toEpochSecond());
         if (!injected.problems().isEmpty()) {
-            return new Answer("", List.of(), cib, cib, Optional.empty(), injected.problems());
+            return new Result("", List.of(), cib, cib, Optional.empty(), injected.problems());
         }
-        boolean changed = !question.changes().isEmpty();
-        boolean decided = question.depth() != Depth.STATUS;
+        boolean changed = !request.changes().isEmpty();
+        boolean decided = request.depth() != Depth.STATUS;
         Element input = injected.cib();
         Optional<Decision> decision =
                 decided ? Optional.of(Scheduler.decide(input, now)) : Optional.empty();
@@ -111,34 +111,34 @@ public final class WhatIf {
             text.append(decided ? date : "");
         }
         List<String> scores =
-                decision.map(each -> each.scores(question.scores(), question.utilization()))
+                decision.map(each -> each.scores(request.scores(), request.utilization()))
                         .orElse(List.of());
-        Element output = decision.isEmpty() ? input : tell(decision.get(), scores, text);
-        return new Answer(text.toString(), scores, input, output, decision, List.of());
+        Element output = decision.isEmpty() ? input : appendTransition(decision.get(), scores, text);
+        return new Result(text.toString(), scores, input, output, decision, List.of());
     }
 
-    private Element tell(Decision decision, List<String> scores, StringBuilder text) {
-        if (question.scores() || question.utilization()) {
+    private Element appendTransition(Decision decision, List<String> scores, StringBuilder text) {
+        if (request.scores() || request.utilization()) {
             text.append('\n').append(scoresTitle()).append('\n');
             scores.forEach(line -> item(text, line));
         }
         text.append("\nTransition Summary:\n").append(decision.summary());
-        if (question.depth() != Depth.SIMULATE) {
+        if (request.depth() != Depth.SIMULATE) {
             return decision.cib();
         }
-        Decision.Outcome outcome = decision.simulate(question.failing());
+        Decision.Outcome outcome = decision.simulate(request.failing());
         text.append("\nExecuting Cluster Transition:\n").append(outcome.text());
         text.append(outcome.complete() ? "" : "Transition failed: terminated\n");
-        text.append(question.time().line()).append("\nRevised Cluster Status:\n");
-        text.append(Scheduler.status(outcome.told(), question.time().now()));
+        text.append(request.time().line()).append("\nRevised Cluster Status:\n");
+        text.append(Scheduler.status(outcome.displayCib(), request.time().now()));
         return outcome.cib();
     }
 
     private String scoresTitle() {
-        if (!question.utilization()) {
+        if (!request.utilization()) {
             return "Allocation Scores:";
         }
-        return question.scores()
+        return request.scores()
                 ? "Allocation Scores and Utilization Information:"
                 : "Utilization Information:";
     }

@@ -3,9 +3,9 @@ package io.aplomb.cluster.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.aplomb.cluster.alert.Happening.AttributeChanged;
-import io.aplomb.cluster.alert.Happening.Fenced;
-import io.aplomb.cluster.alert.Happening.Operated;
+import io.aplomb.cluster.alert.AlertEvent.AttributeChanged;
+import io.aplomb.cluster.alert.AlertEvent.Fenced;
+import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.RuleInput;
 import java.time.OffsetDateTime;
@@ -48,17 +48,17 @@ class ScriptEnvironmentTest {
                 RuleInput.at(OffsetDateTime.of(2026, 11, 21, 0, 0, 0, 0, ZoneOffset.UTC)));
     }
 
-    private static Map<String, String> environment(Happening what, Recipient recipient) {
+    private static Map<String, String> environment(AlertEvent event, Recipient recipient) {
         return ScriptEnvironment.of(
-                Message.of(new News(5, AT_MS, what, 0)),
+                AlertMessage.of(new AlertRecord(5, AT_MS, event, 0)),
                 recipient,
                 "2.1.5",
                 "text",
                 ZoneId.of("UTC"));
     }
 
-    private static Map<String, String> pacemakers(Happening what) {
-        Map<String, String> found = new TreeMap<>(environment(what, recipients().getFirst()));
+    private static Map<String, String> pacemakerVariables(AlertEvent event) {
+        Map<String, String> found = new TreeMap<>(environment(event, recipients().getFirst()));
         found.keySet().removeIf(name -> !name.startsWith("CRM_alert_"));
         return found;
     }
@@ -80,7 +80,7 @@ class ScriptEnvironmentTest {
 
     @Test
     void resourceEvent_hasTheVariablesOfPacemaker() {
-        assertThat(pacemakers(new Operated("n2", "d", "monitor", 5000, 7, 0, 0, 0, "")))
+        assertThat(pacemakerVariables(new OperationFinished("n2", "d", "monitor", 5000, 7, 0, 0, 0, "")))
                 .isEqualTo(
                         with(
                                 Map.of(
@@ -97,14 +97,14 @@ class ScriptEnvironmentTest {
     }
 
     @Test
-    void operation_thatTookTooLong_saysSo() {
-        assertThat(pacemakers(new Operated("n2", "d", "start", 0, 1, 2, 0, 20_000, "")))
+    void operation_timedOut_isDescribedAsTimeout() {
+        assertThat(pacemakerVariables(new OperationFinished("n2", "d", "start", 0, 1, 2, 0, 20_000, "")))
                 .contains(entry("CRM_alert_desc", "Timed Out"), entry("CRM_alert_status", "2"));
     }
 
     @Test
     void nodeEvent_hasTheVariablesOfPacemaker() {
-        assertThat(pacemakers(CausesTest.lost("n3")))
+        assertThat(pacemakerVariables(AlertCorrelatorTest.lost("n3")))
                 .isEqualTo(
                         with(
                                 Map.of(
@@ -112,14 +112,14 @@ class ScriptEnvironmentTest {
                                         "CRM_alert_desc", "lost",
                                         "CRM_alert_node", "n3",
                                         "CRM_alert_nodeid", "3")));
-        assertThat(pacemakers(CausesTest.there("n3"))).containsEntry("CRM_alert_desc", "member");
+        assertThat(pacemakerVariables(AlertCorrelatorTest.joined("n3"))).containsEntry("CRM_alert_desc", "member");
     }
 
     @Test
     void fencingEvent_hasTheVariablesOfPacemaker() {
         Fenced fenced = new Fenced("n3", "reboot", "f", "n1", true, true, "", Set.of());
 
-        assertThat(pacemakers(fenced))
+        assertThat(pacemakerVariables(fenced))
                 .isEqualTo(
                         with(
                                 Map.of(
@@ -133,7 +133,7 @@ class ScriptEnvironmentTest {
 
     @Test
     void attributeEvent_hasTheVariablesOfPacemaker() {
-        assertThat(pacemakers(new AttributeChanged("n2", 2, "colour", "green")))
+        assertThat(pacemakerVariables(new AttributeChanged("n2", 2, "colour", "green")))
                 .isEqualTo(
                         with(
                                 Map.of(
@@ -145,14 +145,14 @@ class ScriptEnvironmentTest {
     }
 
     @Test
-    void oldNames_areThereToo() {
-        assertThat(environment(CausesTest.lost("n3"), recipients().getFirst()))
+    void legacyNames_areAlsoSet() {
+        assertThat(environment(AlertCorrelatorTest.lost("n3"), recipients().getFirst()))
                 .containsEntry("CRM_notify_kind", "node")
                 .containsEntry("CRM_notify_recipient", "");
     }
 
     @Test
-    void attributesOfTheRecipient_goBeforeThoseOfTheAlert() {
+    void recipientAttributes_overrideAlertAttributes() {
         List<Recipient> found =
                 recipients(
                         pairs("meta_attributes", "timestamp-format", "%F %H:%M:%S.%03N %%N"),
@@ -166,16 +166,16 @@ class ScriptEnvironmentTest {
 
         assertThat(found).extracting(Recipient::key).containsExactly("a1/r1", "a1/r2");
         assertThat(found).extracting(Recipient::timeoutMs).containsExactly(30_000L, 15_000L);
-        assertThat(environment(CausesTest.lost("n3"), found.get(0)))
+        assertThat(environment(AlertCorrelatorTest.lost("n3"), found.get(0)))
                 .contains(
                         entry("colour", "blue"),
                         entry("CRM_alert_recipient", "first"),
                         entry("CRM_alert_timestamp", "2026-11-21 21:56:58.599 %N"));
-        assertThat(environment(CausesTest.lost("n3"), found.get(1))).containsEntry("colour", "red");
+        assertThat(environment(AlertCorrelatorTest.lost("n3"), found.get(1))).containsEntry("colour", "red");
     }
 
     @Test
-    void recipients_thatAreDisabled_areNotTold_butKept() {
+    void recipients_disabled_areSkippedButKeepTheirKeys() {
         Element off =
                 element(
                         "recipient",
@@ -187,19 +187,19 @@ class ScriptEnvironmentTest {
     }
 
     @Test
-    void selection_asPacemakerHasIt() {
-        Happening attribute = new AttributeChanged("n2", 2, "colour", "green");
-        Happening node = CausesTest.lost("n3");
+    void filter_matchesPacemaker() {
+        AlertEvent attribute = new AttributeChanged("n2", 2, "colour", "green");
+        AlertEvent node = AlertCorrelatorTest.lost("n3");
 
-        assertThat(recipients().getFirst().selection().wants(node)).isTrue();
-        assertThat(recipients().getFirst().selection().wants(attribute)).isFalse();
-        Selection attributes =
+        assertThat(recipients().getFirst().selection().matches(node)).isTrue();
+        assertThat(recipients().getFirst().selection().matches(attribute)).isFalse();
+        AlertFilter attributes =
                 recipients(element("select", Map.of(), element("select_attributes", Map.of())))
                         .getFirst()
                         .selection();
-        assertThat(attributes.wants(attribute)).isTrue();
-        assertThat(attributes.wants(node)).isFalse();
-        Selection one =
+        assertThat(attributes.matches(attribute)).isTrue();
+        assertThat(attributes.matches(node)).isFalse();
+        AlertFilter one =
                 recipients(
                                 element(
                                         "select",
@@ -211,7 +211,7 @@ class ScriptEnvironmentTest {
                                                         "attribute", Map.of("name", "standby")))))
                         .getFirst()
                         .selection();
-        assertThat(one.wants(attribute)).isFalse();
-        assertThat(one.wants(new AttributeChanged("n2", 2, "standby", "on"))).isTrue();
+        assertThat(one.matches(attribute)).isFalse();
+        assertThat(one.matches(new AttributeChanged("n2", 2, "standby", "on"))).isTrue();
     }
 }

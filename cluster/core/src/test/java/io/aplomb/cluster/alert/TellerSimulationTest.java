@@ -2,10 +2,10 @@ package io.aplomb.cluster.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.alert.Happening.Ran;
-import io.aplomb.cluster.alert.Message.Status;
-import io.aplomb.cluster.alert.Selection.Sort;
-import io.aplomb.cluster.alert.Teller.Delivery;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.AlertMessage.Status;
+import io.aplomb.cluster.alert.AlertFilter.Category;
+import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,60 +17,60 @@ import org.junit.jupiter.api.Test;
 
 /** Randomized fault simulation of alert delivery: leaders die during deliveries or are deposed without knowing it, and offsets are lost. Every alert must be delivered in order, and duplicated only across a leader change. */
 class TellerSimulationTest {
-    private static final int STORMS = 300;
+    private static final int RUNS = 300;
     private static final int STEPS = 400;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    private static final Selection ALL =
-            new Selection(Set.of(Sort.NODE, Sort.FENCING, Sort.RESOURCE), Set.of());
+    private static final AlertFilter ALL =
+            new AlertFilter(Set.of(Category.NODE, Category.FENCING, Category.RESOURCE), Set.of());
     private static final List<Recipient> RECIPIENTS =
             List.of(
                     new Recipient("script", "/s", "", Map.of(), ALL, 1, "%H", false),
                     new Recipient("mail", "aplomb:mail", "", Map.of(), ALL, 1, "%H", true));
-    private static final Situation SITUATION =
-            new Situation() {
+    private static final CorrelationContext CONTEXT =
+            new CorrelationContext() {
                 @Override
                 public boolean isMember(String node) {
                     return true;
                 }
 
                 @Override
-                public boolean isWanted(String resource) {
+                public boolean shouldRun(String resource) {
                     return true;
                 }
 
                 @Override
-                public Set<String> needs(String resource) {
+                public Set<String> dependencies(String resource) {
                     return resource.equals("web") ? Set.of("vip") : Set.of();
                 }
             };
 
     /** A node that can become leader, with its deliveries in flight. */
     private static final class Node {
-        private final Teller teller = new Teller();
-        private final List<Delivery> underWay = new ArrayList<>();
+        private final AlertDispatcher dispatcher = new AlertDispatcher();
+        private final List<Delivery> inFlight = new ArrayList<>();
     }
 
     /** An alert that a recipient received, and the leadership that sent it. */
-    private record Told(int leadership, Message message) {}
+    private record Received(int leadership, AlertMessage message) {}
 
-    private static final class Storm {
+    private static final class Simulation {
         private final Random random;
-        private final Map<String, List<Told>> told = new HashMap<>();
-        private final List<News> all = new ArrayList<>();
-        private Bulletin bulletin = Bulletin.EMPTY.forRecipients(Set.of("script", "mail"));
+        private final Map<String, List<Received>> received = new HashMap<>();
+        private final List<AlertRecord> all = new ArrayList<>();
+        private AlertLog log = AlertLog.EMPTY.forRecipients(Set.of("script", "mail"));
         private Node leader = new Node();
         private int leadership;
         private long nowNs = SECOND_NS;
 
-        Storm(long seed) {
+        Simulation(long seed) {
             this.random = new Random(seed);
         }
 
         void run() {
             for (int step = 0; step < STEPS; step++) {
                 switch (random.nextInt(12)) {
-                    case 0, 1, 2 -> happens();
+                    case 0, 1, 2 -> recordEvent();
                     case 3 -> change();
                     default -> {
                         // Only time passes.
@@ -79,30 +79,30 @@ class TellerSimulationTest {
                 pass(random.nextBoolean());
             }
             // Without further faults, all deliveries complete.
-            for (int step = 0; step < STEPS && !bulletin.waiting().isEmpty(); step++) {
+            for (int step = 0; step < STEPS && !log.pending().isEmpty(); step++) {
                 pass(true);
             }
         }
 
-        private void happens() {
+        private void recordEvent() {
             String resource = random.nextBoolean() ? "vip" : "web";
             String node = "n" + random.nextInt(3);
-            Happening what =
+            AlertEvent event =
                     switch (random.nextInt(5)) {
-                        case 0 -> CausesTest.lost(node, new Ran(resource, false));
-                        case 1 -> CausesTest.there(node);
-                        case 2 -> CausesTest.failed(resource, "monitor", 10_000, node);
-                        case 3 -> CausesTest.done(resource, "stop", node);
-                        default -> CausesTest.done(resource, "start", node);
+                        case 0 -> AlertCorrelatorTest.lost(node, new ActiveResource(resource, false));
+                        case 1 -> AlertCorrelatorTest.joined(node);
+                        case 2 -> AlertCorrelatorTest.failed(resource, "monitor", 10_000, node);
+                        case 3 -> AlertCorrelatorTest.done(resource, "stop", node);
+                        default -> AlertCorrelatorTest.done(resource, "start", node);
                     };
-            long before = bulletin.last();
-            bulletin = Causes.noted(bulletin, what, 1, SITUATION);
-            bulletin.waiting().stream().filter(news -> news.number() > before).forEach(all::add);
+            long before = log.last();
+            log = AlertCorrelator.record(log, event, 1, CONTEXT);
+            log.pending().stream().filter(alert -> alert.number() > before).forEach(all::add);
         }
 
         /** Kills the leader. Its in-flight deliveries may or may not have arrived. */
         private void change() {
-            for (Delivery delivery : leader.underWay) {
+            for (Delivery delivery : leader.inFlight) {
                 if (random.nextBoolean()) {
                     arrives(delivery);
                 }
@@ -115,93 +115,93 @@ class TellerSimulationTest {
             delivery.messages()
                     .forEach(
                             message ->
-                                    told.computeIfAbsent(
+                                    received.computeIfAbsent(
                                                     delivery.recipient().key(),
                                                     _ -> new ArrayList<>())
-                                            .add(new Told(leadership, message)));
+                                            .add(new Received(leadership, message)));
         }
 
         private void pass(boolean agreed) {
             nowNs += random.nextInt(3000) * 1_000_000L;
-            for (Delivery delivery : List.copyOf(leader.underWay)) {
+            for (Delivery delivery : List.copyOf(leader.inFlight)) {
                 if (random.nextInt(3) > 0) {
-                    leader.underWay.remove(delivery);
+                    leader.inFlight.remove(delivery);
                     arrives(delivery);
-                    leader.teller.finished(delivery);
+                    leader.dispatcher.finished(delivery);
                 }
             }
-            leader.underWay.addAll(leader.teller.next(bulletin, RECIPIENTS, nowNs));
+            leader.inFlight.addAll(leader.dispatcher.next(log, RECIPIENTS, nowNs));
             if (agreed) {
-                bulletin = bulletin.told(leader.teller.untold(bulletin));
+                log = log.withDelivered(leader.dispatcher.uncommittedOffsets(log));
             }
         }
     }
 
-    private static boolean isTold(News news) {
-        return !(news.what() instanceof Happening.Turned);
+    private static boolean isDelivered(AlertRecord alert) {
+        return !(alert.event() instanceof AlertEvent.IncidentTransition);
     }
 
     @Test
-    void storms_everythingIsTold_inOrder_andTwiceOnlyWhereALeaderChanged() {
+    void randomFaults_everyAlertIsDelivered_inOrder_duplicatedOnlyOnLeaderChange() {
         int twice = 0;
-        for (long seed = 0; seed < STORMS; seed++) {
-            Storm storm = new Storm(seed);
-            storm.run();
+        for (long seed = 0; seed < RUNS; seed++) {
+            Simulation simulation = new Simulation(seed);
+            simulation.run();
 
-            assertThat(storm.bulletin.waiting()).as("seed %d: undelivered", seed).isEmpty();
-            twice += events(seed, storm);
-            causes(seed, storm);
+            assertThat(simulation.log.pending()).as("seed %d: undelivered", seed).isEmpty();
+            twice += events(seed, simulation);
+            causes(seed, simulation);
         }
         assertThat(twice).as("storms that do no harm show nothing").isPositive();
     }
 
-    private static int events(long seed, Storm storm) {
+    private static int events(long seed, Simulation simulation) {
         Map<Long, Integer> by = new HashMap<>();
         int twice = 0;
         long last = 0;
         int leadership = 0;
-        for (Told told : storm.told.getOrDefault("script", List.of())) {
-            long number = told.message().head().number();
-            if (told.leadership() > leadership) {
-                leadership = told.leadership();
+        for (Received received : simulation.received.getOrDefault("script", List.of())) {
+            long number = received.message().mainRecord().number();
+            if (received.leadership() > leadership) {
+                leadership = received.leadership();
             } else {
                 assertThat(number).as("seed %d: in order", seed).isGreaterThan(last);
             }
             last = number;
-            Integer before = by.put(number, told.leadership());
+            Integer before = by.put(number, received.leadership());
             if (before != null) {
                 twice++;
                 assertThat(before)
                         .as("seed %d: %d twice by one leader", seed, number)
-                        .isLessThan(told.leadership());
+                        .isLessThan(received.leadership());
             }
         }
         assertThat(by.keySet())
                 .as("seed %d: events that were delivered", seed)
                 .containsAll(
-                        storm.all.stream()
-                                .filter(TellerSimulationTest::isTold)
-                                .map(News::number)
+                        simulation.all.stream()
+                                .filter(TellerSimulationTest::isDelivered)
+                                .map(AlertRecord::number)
                                 .toList());
         return twice;
     }
 
-    private static void causes(long seed, Storm storm) {
+    private static void causes(long seed, Simulation simulation) {
         Set<Long> alarms = new HashSet<>();
-        Set<Long> news = new HashSet<>();
-        for (Told told : storm.told.getOrDefault("mail", List.of())) {
-            told.message().news().forEach(each -> news.add(each.number()));
-            if (told.message().status() == Status.ALARM) {
-                assertThat(told.message().news()).as("seed %d: an alarm is one", seed).hasSize(1);
-                alarms.add(told.message().incident());
+        Set<Long> alert = new HashSet<>();
+        for (Received received : simulation.received.getOrDefault("mail", List.of())) {
+            received.message().records().forEach(each -> alert.add(each.number()));
+            if (received.message().status() == Status.ALARM) {
+                assertThat(received.message().records()).as("seed %d: an alarm is one", seed).hasSize(1);
+                alarms.add(received.message().incident());
             }
         }
         assertThat(alarms)
                 .as("seed %d: alarms", seed)
                 .containsExactlyInAnyOrderElementsOf(
-                        storm.all.stream().filter(News::isCause).map(News::number).toList());
-        assertThat(news)
+                        simulation.all.stream().filter(AlertRecord::isCause).map(AlertRecord::number).toList());
+        assertThat(alert)
                 .as("seed %d: all that came of it", seed)
-                .containsAll(storm.all.stream().map(News::number).toList());
+                .containsAll(simulation.all.stream().map(AlertRecord::number).toList());
     }
 }

@@ -31,10 +31,10 @@ class CibFuzzTest {
                     CibReader.readAsWritten(
                             CibWriter.write(read.get()), "again", new Diagnostics());
             Check.state(
-                    again.map(CibWriterTest::bare)
-                            .equals(Optional.of(CibWriterTest.bare(read.get()))),
+                    again.map(CibWriterTest::withoutLines)
+                            .equals(Optional.of(CibWriterTest.withoutLines(read.get()))),
                     "the same tree");
-            Upgrade.toCurrent(read.get());
+            CibUpgrade.toCurrent(read.get());
         }
     }
 }

@@ -88,7 +88,7 @@ final class CibReaderTest {
                 "<cib a='&nothing;'><configuration/></cib>",
                 "<cib a='<'><configuration/></cib>"
             })
-    void read_notWellFormed_isAnErrorWithItsPlace(String text) {
+    void read_notWellFormed_isAnErrorWithPosition(String text) {
         assertThat(read(text)).isEmpty();
         assertThat(diagnostics.all()).hasSize(1);
         assertThat(diagnostics.render())
@@ -164,7 +164,7 @@ final class CibReaderTest {
     }
 
     @Test
-    void read_constraintOnNothing_isAnErrorWithASuggestion() {
+    void read_constraintOnUnknownResource_isAnErrorWithASuggestion() {
         String text =
                 withResources(
                         "<primitive id=\"address\"/>",
@@ -191,7 +191,7 @@ final class CibReaderTest {
                 "<rsc_order id='x'><resource_set id='s'><resource_ref id='no'/></resource_set></rsc_order>",
                 "<rsc_location id='x' rsc='a'><rule id-ref='no'/></rsc_location>"
             })
-    void read_referenceToNothing_isAnError(String constraint) {
+    void read_danglingReference_isAnError(String constraint) {
         assertThat(read(withResources("<primitive id='a'/>", constraint))).isEmpty();
         assertThat(diagnostics.render()).contains("error: there is no ", " 'no'");
     }
@@ -203,7 +203,7 @@ final class CibReaderTest {
     }
 
     @Test
-    void read_referencesToTemplateTagAndRule_areSound() {
+    void read_referencesToTemplateTagAndRule_areValid() {
         String text =
                 withResources(
                         "<template id='t'/><primitive id='a' template='t'/>",
@@ -219,7 +219,7 @@ final class CibReaderTest {
     }
 
     @Test
-    void read_constraintOnSomethingElse_isAWarning() {
+    void read_constraintOnNonResource_isAWarning() {
         assertThat(
                         read(
                                 withResources(
@@ -264,7 +264,7 @@ final class CibReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5", "-5", "+5", "INFINITY", "-INFINITY", "+INFINITY", "99999999999"})
-    void read_score_isSound(String score) {
+    void read_validScore_isAccepted(String score) {
         assertThat(read(withResources("", "<rsc_order id='x' score='" + score + "'/>")))
                 .isPresent();
         assertThat(diagnostics.all()).isEmpty();
@@ -272,7 +272,7 @@ final class CibReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5x", "infinity", "1.5", "high"})
-    void read_noScore_isAnError(String score) {
+    void read_invalidScore_isAnError(String score) {
         assertThat(read(withResources("", "<rsc_order id='x' score='" + score + "'/>"))).isEmpty();
         assertThat(diagnostics.render())
                 .contains("error: '" + score + "' is not a valid score", "a score is a whole number");

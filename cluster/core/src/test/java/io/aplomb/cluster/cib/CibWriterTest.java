@@ -64,7 +64,7 @@ final class CibWriterTest {
 
             String text = CibWriter.write(cib);
 
-            assertThat(CibReader.readAsWritten(text, "x", diagnostics).map(CibWriterTest::bare))
+            assertThat(CibReader.readAsWritten(text, "x", diagnostics).map(CibWriterTest::withoutLines))
                     .as("seed %d: %s", seed, text)
                     .hasValue(cib);
         }
@@ -87,11 +87,11 @@ final class CibWriterTest {
     }
 
     /** Returns the tree without line numbers. */
-    static Element bare(Element element) {
+    static Element withoutLines(Element element) {
         return new Element(
                 element.name(),
                 element.attributes(),
-                element.children().stream().map(CibWriterTest::bare).toList(),
+                element.children().stream().map(CibWriterTest::withoutLines).toList(),
                 0);
     }
 }

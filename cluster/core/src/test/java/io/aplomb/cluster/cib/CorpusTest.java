@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 final class CorpusTest {
 
     private static List<Path> states() throws IOException {
-        Path folder = ProjectFolder.root().resolveSibling("shared/golden/pacemaker/xml");
-        assumeTrue(Files.exists(folder), "no " + folder + " here");
-        try (Stream<Path> files = Files.list(folder)) {
+        Path directory = ProjectDirectory.root().resolveSibling("shared/golden/pacemaker/xml");
+        assumeTrue(Files.exists(directory), "no " + directory + " here");
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
         }
     }
 
     @Test
-    void readAndWrite_everyState_isTheSameTreeWithoutAnyComplaint() throws IOException {
+    void readAndWrite_everyState_roundTripsWithoutDiagnostics() throws IOException {
         List<Path> states = states();
         for (Path state : states) {
             String name = state.getFileName().toString();
@@ -37,15 +37,15 @@ final class CorpusTest {
             String text = CibWriter.write(read);
 
             assertThat(diagnostics.render()).isEmpty();
-            assertThat(CibReader.readAsWritten(text, name, diagnostics).map(CibWriterTest::bare))
+            assertThat(CibReader.readAsWritten(text, name, diagnostics).map(CibWriterTest::withoutLines))
                     .as(name)
-                    .hasValue(CibWriterTest.bare(read));
+                    .hasValue(CibWriterTest.withoutLines(read));
         }
         assertThat(states).hasSizeGreaterThanOrEqualTo(270);
     }
 
     @Test
-    void write_statesWithoutComments_areTheVeryTextPacemakerWrote() throws IOException {
+    void write_statesWithoutComments_matchPacemakerText() throws IOException {
         int same = 0;
         for (Path state : states()) {
             String text = Files.readString(state);
@@ -57,7 +57,7 @@ final class CorpusTest {
     }
 
     @Test
-    void read_everyState_isSound() throws IOException {
+    void read_everyState_isValid() throws IOException {
         for (Path state : states()) {
             Diagnostics diagnostics = new Diagnostics();
 

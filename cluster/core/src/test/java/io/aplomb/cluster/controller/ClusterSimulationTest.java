@@ -63,16 +63,16 @@ class ClusterSimulationTest {
     }
 
     /** Runs until the cluster has been stable for three seconds, or for at most 40 seconds. */
-    private static void comeToRest(SimulatedCluster cluster) {
-        int rested = 0;
-        for (int waited = 0; waited < 80 && rested < 6; waited++) {
+    private static void runUntilStable(SimulatedCluster cluster) {
+        int stableMs = 0;
+        for (int waited = 0; waited < 80 && stableMs < 6; waited++) {
             cluster.run(500);
-            rested = isAtRest(cluster) ? rested + 1 : 0;
+            stableMs = isStable(cluster) ? stableMs + 1 : 0;
         }
     }
 
-    private static boolean isAtRest(SimulatedCluster cluster) {
-        return cluster.places().size() == RESOURCES
+    private static boolean isStable(SimulatedCluster cluster) {
+        return cluster.locations().size() == RESOURCES
                 && cluster.runsEverywhere()
                 && cluster.store().state().pending().isEmpty()
                 && cluster.store().leader() != null
@@ -86,9 +86,9 @@ class ClusterSimulationTest {
                 .isEmpty();
     }
 
-    private static void assertRest(SimulatedCluster cluster, long seed) {
+    private static void assertStable(SimulatedCluster cluster, long seed) {
         assertThat(cluster.runsEverywhere()).as("seed %d:%n%s", seed, cluster.tail()).isTrue();
-        assertThat(cluster.places())
+        assertThat(cluster.locations())
                 .as("seed %d:%n%s", seed, cluster.tail())
                 .hasSize(RESOURCES)
                 .allSatisfy((_, where) -> assertThat(where).hasSize(1));
@@ -98,10 +98,10 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void cluster_quiet_startsEverythingOnce() {
+    void cluster_withoutFaults_startsEverythingOnce() {
         SimulatedCluster cluster = started(1, 3, false);
 
-        assertRest(cluster, 1);
+        assertStable(cluster, 1);
     }
 
     @Test
@@ -109,10 +109,10 @@ class ClusterSimulationTest {
         for (long seed = 1; seed <= 100; seed++) {
             SimulatedCluster cluster = started(seed, 3, false);
             SimulatedNode victim =
-                    cluster.node(cluster.places().getOrDefault("vip1", List.of("none")).getFirst());
+                    cluster.node(cluster.locations().getOrDefault("vip1", List.of("none")).getFirst());
             victim.powerOff();
             cluster.run(500);
-            assertThat(cluster.places().get("vip1"))
+            assertThat(cluster.locations().get("vip1"))
                     .as("seed %d:%n%s", seed, cluster.tail())
                     .hasSize(1);
         }
@@ -122,15 +122,15 @@ class ClusterSimulationTest {
     void node_isCutOff_isFencedAtOnce_andItsResourcesRunElsewhere() {
         for (long seed = 1; seed <= 100; seed++) {
             SimulatedCluster cluster = started(seed, 3, false, true);
-            String victim = cluster.places().getOrDefault("vip1", List.of("none")).getFirst();
+            String victim = cluster.locations().getOrDefault("vip1", List.of("none")).getFirst();
             cluster.isolate(victim);
             cluster.run(200);
-            assertThat(cluster.places().get("vip1"))
+            assertThat(cluster.locations().get("vip1"))
                     .as("seed %d: before it is fenced", seed)
                     .containsExactly(victim);
             // The device takes at most one second.
             cluster.run(1800);
-            assertThat(cluster.places().get("vip1"))
+            assertThat(cluster.locations().get("vip1"))
                     .as("seed %d:%n%s", seed, cluster.tail())
                     .hasSize(1)
                     .doesNotContain(victim);
@@ -138,12 +138,12 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void node_isAskedToLeave_leavesInOrder_whileTheConfigurationIsChangedWithoutEnd() {
+    void node_shutdownRequested_leavesCleanly_despiteContinuousConfigurationChanges() {
         for (long seed = 1; seed <= 100; seed++) {
             SimulatedCluster cluster = started(seed, 3, false);
             String leader = cluster.store().leader();
             for (SimulatedNode node : cluster.nodes()) {
-                cluster.note("asked to leave: " + node.name() + ", leader " + leader);
+                cluster.log("asked to leave: " + node.name() + ", leader " + leader);
                 node.leave();
                 for (int waited = 0; waited < 300 && node.isRunning(); waited++) {
                     cluster.changeSomething();
@@ -151,8 +151,8 @@ class ClusterSimulationTest {
                 }
                 assertThat(node.isRunning()).as("seed %d:%n%s", seed, cluster.tail()).isFalse();
                 node.start();
-                comeToRest(cluster);
-                assertRest(cluster, seed);
+                runUntilStable(cluster);
+                assertStable(cluster, seed);
             }
         }
     }
@@ -163,7 +163,7 @@ class ClusterSimulationTest {
 
     @ParameterizedTest
     @MethodSource("blocks")
-    void cluster_inStorms_runsNothingTwice_andComesToRest(long block) {
+    void cluster_underRandomFaults_runsNothingTwice_andStabilizes(long block) {
         for (long i = 0; i < SEEDS_IN_BLOCK; i++) {
             long seed = 1000 + block * SEEDS_IN_BLOCK + i;
             Random random = new Random(seed);
@@ -171,31 +171,31 @@ class ClusterSimulationTest {
             boolean witness = random.nextInt(3) == 0;
             SimulatedCluster cluster = started(seed, size, witness, random.nextInt(3) == 0);
             cluster.loseMessages(true);
-            storm(cluster, random);
+            injectFaults(cluster, random);
             cluster.loseMessages(false);
-            cluster.note("the storm is over");
+            cluster.log("the storm is over");
             cluster.heal();
             for (SimulatedNode node : cluster.nodes()) {
                 node.powerOn();
                 node.thaw();
                 node.start();
             }
-            comeToRest(cluster);
-            assertRest(cluster, seed);
+            runUntilStable(cluster);
+            assertStable(cluster, seed);
         }
     }
 
     private static String resource(Random random) {
         int which = random.nextInt(RESOURCES + 1);
-        return which == 0 ? SimulatedCluster.EVERYWHERE : "vip" + which;
+        return which == 0 ? SimulatedCluster.CLONED : "vip" + which;
     }
 
-    private static void storm(SimulatedCluster cluster, Random random) {
+    private static void injectFaults(SimulatedCluster cluster, Random random) {
         for (int i = 0; i < 12; i++) {
             SimulatedNode node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
             SimulatedNode other = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
             int what = random.nextInt(10);
-            cluster.note("storm " + what + ' ' + node.name());
+            cluster.log("storm " + what + ' ' + node.name());
             switch (what) {
                 case 0 -> node.kill();
                 case 1 -> node.powerOff();
@@ -227,7 +227,7 @@ class ClusterSimulationTest {
     /** Changes the lease time during the faults, including while voters die and restart, and while only some nodes know the new time. */
     @ParameterizedTest
     @MethodSource("changes")
-    void cluster_whoseLeasesChangeInStorms_runsNothingTwice_andComesToRest(long block) {
+    void cluster_leaseTimeChangesUnderFaults_runsNothingTwice_andStabilizes(long block) {
         for (long i = 0; i < SEEDS_IN_BLOCK; i++) {
             long seed = 500_000 + block * SEEDS_IN_BLOCK + i;
             Random random = new Random(seed);
@@ -252,13 +252,13 @@ class ClusterSimulationTest {
             }
             cluster.loseMessages(false);
             setLease(cluster, 300);
-            comeToRest(cluster);
-            assertRest(cluster, seed);
+            runUntilStable(cluster);
+            assertStable(cluster, seed);
         }
     }
 
     private static void setLease(SimulatedCluster cluster, int leaseMs) {
-        cluster.note("the lease is to last " + leaseMs + " ms");
+        cluster.log("the lease is to last " + leaseMs + " ms");
         ClusterState state = cluster.store().state();
         cluster.store()
                 .submit(

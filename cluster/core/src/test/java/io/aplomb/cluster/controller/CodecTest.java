@@ -3,11 +3,11 @@ package io.aplomb.cluster.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.cluster.alert.Bulletin;
-import io.aplomb.cluster.alert.Causes;
-import io.aplomb.cluster.alert.Happening;
-import io.aplomb.cluster.alert.Happening.Ran;
-import io.aplomb.cluster.alert.Situation;
+import io.aplomb.cluster.alert.AlertLog;
+import io.aplomb.cluster.alert.AlertCorrelator;
+import io.aplomb.cluster.alert.AlertEvent;
+import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
+import io.aplomb.cluster.alert.CorrelationContext;
 import io.aplomb.cluster.model.Element;
 import java.util.Arrays;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the codecs round-trip, and that they reject corrupt input. */
 class CodecTest {
-    private static final OperationOrder ORDER =
-            new OperationOrder(
+    private static final OperationRequest REQUEST =
+            new OperationRequest(
                     3,
                     4,
                     5,
@@ -37,7 +37,7 @@ class CodecTest {
                     "digest");
     private static final OperationResult RESULT =
             new OperationResult(
-                    ORDER, 9, 1, OperationResult.Status.TIMEOUT, "\u00e9t\u00e9", 1, 2, 3, 4);
+                    REQUEST, 9, 1, OperationResult.Status.TIMEOUT, "\u00e9t\u00e9", 1, 2, 3, 4);
     private static final Membership MEMBERSHIP =
             new Membership(
                     "name",
@@ -64,15 +64,15 @@ class CodecTest {
                 new Command.ReplaceConfiguration(configuration, null, "me", "words", 7),
                 new Command.ChangeMembership(null, MEMBERSHIP),
                 new Command.ChangeMembership(MEMBERSHIP, MEMBERSHIP),
-                new Command.TakeOffice("n1", 5),
-                new Command.TakeOffice("n1", 1, MEMBERSHIP),
+                new Command.BecomeLeader("n1", 5),
+                new Command.BecomeLeader("n1", 1, MEMBERSHIP),
                 new Command.NodeUp("n1", "inc", Map.of("a", "b"), 4),
-                new Command.BarSession("n1", 4, true),
+                new Command.RevokeSession("n1", 4, true),
                 new Command.NodeDown("n1", 4, false, "cause", 9),
                 new Command.RequestShutdown("n1", 4),
-                new Command.GiveOrders(5, List.of(new PendingOrder("n1", 4, ORDER, 8))),
+                new Command.DispatchOperations(5, List.of(new PendingRequest("n1", 4, REQUEST, 8))),
                 new Command.RecordResults("n1", 4, 2, List.of(RESULT), 8),
-                new Command.ExpireOrder("n1", ORDER, 8),
+                new Command.ExpireOperation("n1", REQUEST, 8),
                 new Command.SetAttribute("n1", "name", null),
                 new Command.SetAttribute("n1", "name", "value"),
                 new Command.CleanUp(null, "n1", null, true),
@@ -81,12 +81,12 @@ class CodecTest {
                 new Command.RecordFencing(FENCING, 7),
                 new Command.SetTicket("t", "granted", "true"),
                 new Command.PutDocument("haproxy.cfg", "text", -1, "me", "words", 3),
-                new Command.AlertsTold(Map.of("alert/recipient", 3L)));
+                new Command.AlertsDelivered(Map.of("alert/recipient", 3L)));
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void command_isReadAsItWasWritten(Command command) {
+    void command_roundTrips(Command command) {
         assertThat(CommandCodec.decode(CommandCodec.encode(command))).isEqualTo(command);
         assertThat(CommandCodec.decodeEntry(CommandCodec.encode(command, 99)))
                 .isEqualTo(new CommandCodec.Entry(command, 99));
@@ -95,11 +95,11 @@ class CodecTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void command_damaged_isRefusedOrAnother(Command command) {
-        byte[] octets = CommandCodec.encode(command);
+    void command_corrupted_isRejectedOrDecodesToAnother(Command command) {
+        byte[] bytes = CommandCodec.encode(command);
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
-            byte[] damaged = Arrays.copyOf(octets, random.nextInt(octets.length + 1));
+            byte[] damaged = Arrays.copyOf(bytes, random.nextInt(bytes.length + 1));
             for (int j = 0; j < 3 && damaged.length > 0; j++) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
@@ -112,7 +112,7 @@ class CodecTest {
     }
 
     @Test
-    void state_isReadAsItWasWritten() {
+    void state_roundTrips() {
         ClusterState state = ClusterState.initial(MEMBERSHIP);
         for (Command command : commands().toList()) {
             state = StateMachine.apply(state, command).state();
@@ -122,30 +122,30 @@ class CodecTest {
     }
 
     @Test
-    void bulletin_isReadAsItWasWritten() {
-        Set<Ran> ran = Set.of(new Ran("db", true), new Ran("vip", false));
-        Situation none = new AgreedSituation(ClusterState.initial(MEMBERSHIP));
-        Bulletin bulletin = Bulletin.EMPTY.forRecipients(Set.of("alert", "alert/recipient"));
-        for (Happening what :
+    void alertLog_roundTrips() {
+        Set<ActiveResource> ran = Set.of(new ActiveResource("db", true), new ActiveResource("vip", false));
+        CorrelationContext none = new ReplicatedCorrelationContext(ClusterState.initial(MEMBERSHIP));
+        AlertLog log = AlertLog.EMPTY.forRecipients(Set.of("alert", "alert/recipient"));
+        for (AlertEvent what :
                 List.of(
-                        new Happening.NodeChanged("n1", 1, false, false, "why", ran),
-                        new Happening.Fenced("n1", "off", "d", "w", false, false, "no", ran),
-                        new Happening.Operated("n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
-                        new Happening.Operated("w", "vip", "start", 0, 1, 0, 0, 9, ""),
-                        new Happening.AttributeChanged("w", 2, "colour", "\u00e9t\u00e9"),
-                        new Happening.Operated("w", "vip", "start", 0, 0, 0, 0, 9, ""),
-                        new Happening.NodeChanged("w", 2, true, false, "", Set.of()))) {
-            bulletin = Causes.noted(bulletin, what, 12, none);
+                        new AlertEvent.NodeChanged("n1", 1, false, false, "why", ran),
+                        new AlertEvent.Fenced("n1", "off", "d", "w", false, false, "no", ran),
+                        new AlertEvent.OperationFinished("n1", "vip", "monitor", 5, 7, 0, 0, 9, "gone"),
+                        new AlertEvent.OperationFinished("w", "vip", "start", 0, 1, 0, 0, 9, ""),
+                        new AlertEvent.AttributeChanged("w", 2, "colour", "\u00e9t\u00e9"),
+                        new AlertEvent.OperationFinished("w", "vip", "start", 0, 0, 0, 0, 9, ""),
+                        new AlertEvent.NodeChanged("w", 2, true, false, "", Set.of()))) {
+            log = AlertCorrelator.record(log, what, 12, none);
         }
-        bulletin = bulletin.told(Map.of("alert", 2L));
-        ClusterState state = ClusterState.initial(MEMBERSHIP).with(bulletin);
+        log = log.withDelivered(Map.of("alert", 2L));
+        ClusterState state = ClusterState.initial(MEMBERSHIP).with(log);
 
-        assertThat(bulletin.open()).hasSize(2);
+        assertThat(log.open()).hasSize(2);
         assertThat(StateCodec.decode(StateCodec.encode(state))).isEqualTo(state);
     }
 
     @Test
-    void octets_none_areRefused() {
+    void invalidBytes_areRejected() {
         assertThatThrownBy(() -> ElementCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests one node's controller with unusual sequences of log entries and inputs. */
 class ControllerTest {
     private static final long MINUTE_MS = 60_000;
-    private static final OperationOrder START =
-            new OperationOrder(
+    private static final OperationRequest START =
+            new OperationRequest(
                     1,
                     7,
                     3,
@@ -62,7 +62,7 @@ class ControllerTest {
     }
 
     /** Advances time with no other input. */
-    private void pass(long ms) {
+    private void advanceTime(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
             nowMs += 50;
             wallMs += 50;
@@ -73,7 +73,7 @@ class ControllerTest {
     private void joined() {
         on(new Input.Restored(state));
         on(new Input.Follows("n2", 1));
-        commit(new Command.TakeOffice("n2", 1));
+        commit(new Command.BecomeLeader("n2", 1));
         on(new Input.LeaseHeld());
         commit(up("n1"));
     }
@@ -82,9 +82,9 @@ class ControllerTest {
         return new Command.NodeUp(node, node.equals("n1") ? "process 1" : "1", Map.of(), 0);
     }
 
-    private Command.GiveOrders orders(String node) {
-        PendingOrder order = new PendingOrder(node, state.sessionNumber(node), START, wallMs);
-        return new Command.GiveOrders(state.term(), List.of(order));
+    private Command.DispatchOperations dispatch(String node) {
+        PendingRequest request = new PendingRequest(node, state.sessionNumber(node), START, wallMs);
+        return new Command.DispatchOperations(state.term(), List.of(request));
     }
 
     private <T extends Command> List<T> submitted(Class<T> kind) {
@@ -100,19 +100,19 @@ class ControllerTest {
         return effects.stream().filter(Effect.Execute.class::isInstance).count();
     }
 
-    private static OperationResult well() {
+    private static OperationResult successResult() {
         return new OperationResult(START, 1, 0, OperationResult.Status.DONE, "", 0, 1, 1, 1);
     }
 
     @Test
-    void session_thatCameWithASnapshot_isCarriedOut() {
+    void session_restoredFromSnapshot_executesItsRequests() {
         on(new Input.Restored(state));
         on(new Input.Follows("n2", 1));
         on(new Input.LeaseHeld());
-        for (Command command : List.of(new Command.TakeOffice("n2", 1), up("n1"))) {
+        for (Command command : List.of(new Command.BecomeLeader("n2", 1), up("n1"))) {
             state = StateMachine.apply(state, command).state();
         }
-        state = StateMachine.apply(state, orders("n1")).state();
+        state = StateMachine.apply(state, dispatch("n1")).state();
 
         on(new Input.Restored(state));
 
@@ -120,10 +120,10 @@ class ControllerTest {
     }
 
     @Test
-    void session_thatIsCommittedTwice_beginsNoOrderAgainAndKeepsItsResults() {
+    void session_committedTwice_repeatsNoRequest_andKeepsResults() {
         joined();
-        commit(orders("n1"));
-        on(new Input.Finished(well()));
+        commit(dispatch("n1"));
+        on(new Input.Finished(successResult()));
 
         commit(up("n1"));
 
@@ -136,46 +136,46 @@ class ControllerTest {
         on(new Input.PeerUp("n2"));
         on(new Input.PeerUp("n3"));
         on(new Input.Leads(2));
-        commit(new Command.TakeOffice("n1", 2));
+        commit(new Command.BecomeLeader("n1", 2));
     }
 
     @Test
-    void bar_thatWasLost_isNotGivenAgain_whenTheNodeIsBack() {
+    void lostRevocation_isNotResubmitted_afterNodeReturns() {
         joined();
         commit(up("n2"));
         commit(up("n3"));
         leads();
         on(new Input.PeerDown("n3", Input.Loss.SILENCE));
-        Command.BarSession bar = submitted(Command.BarSession.class).getFirst();
+        Command.RevokeSession bar = submitted(Command.RevokeSession.class).getFirst();
         on(new Input.NotCommitted(bar, "refused"));
         on(new Input.PeerUp("n3"));
         effects.clear();
         // Give the leader work whose commands are resubmitted.
         commit(new Command.RequestShutdown("n2", wallMs));
 
-        pass(10_000);
+        advanceTime(10_000);
 
         assertThat(submitted(Command.NodeDown.class)).isNotEmpty();
-        assertThat(submitted(Command.BarSession.class)).isEmpty();
+        assertThat(submitted(Command.RevokeSession.class)).isEmpty();
     }
 
     /** Log replay reveals late that the node had continued alone, when it has already joined and become leader. */
     @Test
-    void node_thatWaitsForTheOthers_leavesInOrder() {
+    void node_waitingForOtherMembers_shutsDownCleanly() {
         joined();
         leads();
         commit(new Command.ChangeMembership(null, membership(2, Member.Kind.LISTENER)));
-        assertThat(controller.waiting()).contains("nothing is started here");
+        assertThat(controller.waitReason()).contains("nothing is started here");
 
         on(new Input.LeaveRequested());
-        pass(2_000);
+        advanceTime(2_000);
         commit(submitted(Command.NodeDown.class).getFirst());
 
         assertThat(effects).anyMatch(Effect.Left.class::isInstance);
     }
 
     @Test
-    void configuration_thatTheSchedulerFailsAt_leavesTheLeaderAlive() {
+    void configuration_thatCrashesScheduler_leavesLeaderRunning() {
         joined();
         commit(up("n2"));
         commit(up("n3"));
@@ -187,7 +187,7 @@ class ControllerTest {
                         .withChanged(each -> each.is("resources"), nothing, _ -> nothing);
 
         commit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0));
-        pass(30_000);
+        advanceTime(30_000);
 
         assertThat(effects)
                 .filteredOn(Effect.Report.class::isInstance)
@@ -196,37 +196,37 @@ class ControllerTest {
     }
 
     @Test
-    void order_ofALeaderWithAnotherClock_isGivenItsTime() {
+    void request_fromLeaderWithOtherClock_getsFullTimeout() {
         joined();
         commit(up("n2"));
         commit(up("n3"));
-        commit(orders("n3"));
+        commit(dispatch("n3"));
         wallMs += 24 * 60 * MINUTE_MS;
 
         leads();
-        pass(MINUTE_MS);
+        advanceTime(MINUTE_MS);
 
-        assertThat(submitted(Command.ExpireOrder.class)).isEmpty();
-        pass(MINUTE_MS);
-        assertThat(submitted(Command.ExpireOrder.class)).isNotEmpty();
+        assertThat(submitted(Command.ExpireOperation.class)).isEmpty();
+        advanceTime(MINUTE_MS);
+        assertThat(submitted(Command.ExpireOperation.class)).isNotEmpty();
     }
 
     @Test
-    void order_whoseExpiryWasLost_expiresAfterAll() {
+    void request_whoseExpiryWasLost_eventuallyExpires() {
         joined();
         commit(up("n2"));
         commit(up("n3"));
-        commit(orders("n3"));
+        commit(dispatch("n3"));
         leads();
-        pass(2 * MINUTE_MS);
-        Command.ExpireOrder first = submitted(Command.ExpireOrder.class).getFirst();
+        advanceTime(2 * MINUTE_MS);
+        Command.ExpireOperation first = submitted(Command.ExpireOperation.class).getFirst();
         on(new Input.NotCommitted(first, "refused"));
         effects.clear();
 
-        pass(1_000);
+        advanceTime(1_000);
 
-        Optional<Command.ExpireOrder> again =
-                submitted(Command.ExpireOrder.class).stream().findFirst();
+        Optional<Command.ExpireOperation> again =
+                submitted(Command.ExpireOperation.class).stream().findFirst();
         assertThat(again).isPresent();
         commit(again.get());
         assertThat(state.pending()).isEmpty();

@@ -24,7 +24,7 @@ class GenerationsTest {
         Member n1 = new Member("n1", 1, "a", Member.Kind.VOTER, List.of("10.0.0.1"), 1, 2);
         Member n2 = new Member("n2", 2, "b", other, List.of("10.0.0.2"), 1, 2);
         return ClusterState.initial(new Membership("c", "id", generation, List.of(n1, n2)))
-                .ledBy("n1", 1);
+                .withLeader("n1", 1);
     }
 
     private List<Effect> on(Input... inputs) {
@@ -42,11 +42,11 @@ class GenerationsTest {
     }
 
     /** Returns a generation message from a node that has acknowledged nothing yet. */
-    private static Message.Generation told(long number, boolean alone) {
-        return new Message.Generation(number, alone, 0, true);
+    private static NodeMessage.Generation generationMessage(long number, boolean alone) {
+        return new NodeMessage.Generation(number, alone, 0, true);
     }
 
-    private static boolean comes(List<Effect> effects) {
+    private static boolean joins(List<Effect> effects) {
         return effects.stream()
                 .anyMatch(
                         effect ->
@@ -55,24 +55,24 @@ class GenerationsTest {
     }
 
     @Test
-    void survivorThatStartsAgain_runsNothing_beforeAPersonSaysThatTheOtherIsOff() {
+    void restartedSurvivor_runsNothing_untilOperatorConfirmsPeerIsOff() {
         List<Effect> effects = on(new Input.Restored(alone(7)), new Input.Leads(3));
-        assertThat(comes(effects)).isFalse();
+        assertThat(joins(effects)).isFalse();
         assertThat(effects)
                 .anyMatch(
                         effect ->
                                 effect instanceof Effect.Report report
                                         && report.event().text().contains("stonith confirm n2"));
-        assertThat(comes(after(60_000))).isFalse();
+        assertThat(joins(after(60_000))).isFalse();
 
-        assertThat(comes(on(new Input.Confirmed("n2")))).isTrue();
+        assertThat(joins(on(new Input.Confirmed("n2")))).isTrue();
     }
 
     @Test
-    void survivorThatStartsAgain_takesPart_whenTheOtherWasSwitchedOff_notOn() {
+    void restartedSurvivor_joins_afterPeerIsFencedOff_notOn() {
         var _ = on(new Input.Restored(alone(7)), new Input.Leads(3));
-        assertThat(comes(on(fenced("on")))).isFalse();
-        assertThat(comes(on(fenced("off")))).isTrue();
+        assertThat(joins(on(fenced("on")))).isFalse();
+        assertThat(joins(on(fenced("off")))).isTrue();
     }
 
     private static Input fenced(String action) {
@@ -81,82 +81,82 @@ class GenerationsTest {
     }
 
     @Test
-    void survivorThatStartsAgain_takesPart_whenTheOtherHasItsVoiceBack() {
-        assertThat(comes(on(new Input.Restored(alone(7)), new Input.Leads(3)))).isFalse();
-        assertThat(comes(on(new Input.Restored(state(7, Member.Kind.VOTER))))).isTrue();
+    void restartedSurvivor_joins_whenPeerIsVoterAgain() {
+        assertThat(joins(on(new Input.Restored(alone(7)), new Input.Leads(3)))).isFalse();
+        assertThat(joins(on(new Input.Restored(state(7, Member.Kind.VOTER))))).isTrue();
     }
 
     @Test
-    void whoMeetsAYoungerGeneration_beginsAnew_once() {
+    void node_meetingNewerGeneration_rejoinsOnce() {
         var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
-        Input told = new Input.Received("n2", told(9, true));
-        assertThat(on(told)).contains(new Effect.BeginAnew(9));
-        assertThat(on(told)).doesNotContain(new Effect.BeginAnew(9));
+        Input sent = new Input.Received("n2", generationMessage(9, true));
+        assertThat(on(sent)).contains(new Effect.RejoinGeneration(9));
+        assertThat(on(sent)).doesNotContain(new Effect.RejoinGeneration(9));
     }
 
     @Test
-    void whoHasBegunAnew_isBack_andNobodyElse() {
+    void onlyRejoinedNode_isInSameGeneration() {
         var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
-        var _ = on(new Input.Received("n2", told(1, false)));
+        var _ = on(new Input.Received("n2", generationMessage(1, false)));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
-        var _ = on(new Input.Received("n2", told(7, false)));
+        var _ = on(new Input.Received("n2", generationMessage(7, false)));
         assertThat(node.isOfThisGeneration("n2")).isTrue();
         var _ = on(new Input.PeerDown("n2", Input.Loss.SILENCE));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
     }
 
     @Test
-    void logThatIsGoneThrough_tellsNothingOfTheGeneration() {
+    void logReplay_doesNotLowerGeneration() {
         var _ = on(new Input.Restored(alone(7)), new Input.Restored(state(1, Member.Kind.VOTER)));
-        Input told = new Input.Received("n2", told(7, false));
-        assertThat(on(told)).doesNotContain(new Effect.BeginAnew(7));
+        Input sent = new Input.Received("n2", generationMessage(7, false));
+        assertThat(on(sent)).doesNotContain(new Effect.RejoinGeneration(7));
     }
 
     @Test
-    void generation_isToldUntilItIsAnswered_andAgainWhenItChanges() {
+    void generation_isSentUntilAcknowledged_andAgainOnChange() {
         var _ = on(new Input.Restored(alone(7)));
         assertThat(messages(on(new Input.PeerUp("n2")))).hasSize(1);
         assertThat(messages(after(1000))).as("it got lost").hasSize(1);
 
-        Message.Generation mine = messages(after(1000)).getFirst();
-        assertThat(mine.asks()).isTrue();
-        var answer = new Message.Generation(7, false, mine.standing(), true);
+        NodeMessage.Generation mine = messages(after(1000)).getFirst();
+        assertThat(mine.needsAck()).isTrue();
+        var answer = new NodeMessage.Generation(7, false, mine.packedState(), true);
         assertThat(messages(on(new Input.Received("n2", answer))))
-                .containsExactly(new Message.Generation(7, true, answer.standing(), false));
+                .containsExactly(new NodeMessage.Generation(7, true, answer.packedState(), false));
         assertThat(messages(after(1000))).isEmpty();
 
         var _ = on(new Input.Restored(state(7, Member.Kind.VOTER)));
         assertThat(messages(after(1000))).as("it is not alone any more").hasSize(1);
     }
 
-    private static List<Message.Generation> messages(List<Effect> effects) {
+    private static List<NodeMessage.Generation> messages(List<Effect> effects) {
         return effects.stream()
                 .filter(Effect.Send.class::isInstance)
-                .map(effect -> (Message.Generation) ((Effect.Send) effect).message())
+                .map(effect -> (NodeMessage.Generation) ((Effect.Send) effect).message())
                 .toList();
     }
 
     @Test
-    void twins_oneGivesWay() {
+    void sameGenerationAlone_oneNodeYields() {
         var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
-        Input worse = new Input.Received("n2", told(7, true));
-        assertThat(on(worse)).doesNotContain(new Effect.BeginAnew(7));
-        Input better = new Input.Received("n0", told(7, true));
-        assertThat(on(better)).contains(new Effect.BeginAnew(7));
+        Input worse = new Input.Received("n2", generationMessage(7, true));
+        assertThat(on(worse)).doesNotContain(new Effect.RejoinGeneration(7));
+        Input better = new Input.Received("n0", generationMessage(7, true));
+        assertThat(on(better)).contains(new Effect.RejoinGeneration(7));
     }
 
     @Test
-    void whoHasJustStarted_doesNotGoOnAlone_whenTheOtherDies() {
-        assertThat(goesOnAfterADeath(false)).isFalse();
+    void newlyStartedNode_doesNotContinueAlone_whenPeerDies() {
+        assertThat(continuesAloneAfterPeerDeath(false)).isFalse();
     }
 
     @Test
-    void whoWasOneClusterWithTheOther_goesOnAlone_whenItDies() {
-        assertThat(goesOnAfterADeath(true)).isTrue();
+    void nodeOfFormedCluster_continuesAlone_whenPeerDies() {
+        assertThat(continuesAloneAfterPeerDeath(true)).isTrue();
     }
 
-    private boolean goesOnAfterADeath(boolean met) {
+    private boolean continuesAloneAfterPeerDeath(boolean met) {
         var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
         if (met) {
             var _ = on(new Input.Follows("n2", 1), new Input.Follows(null, 1));
@@ -164,17 +164,17 @@ class GenerationsTest {
         nowMs += 1000;
         List<Effect> effects = on(new Input.PeerDown("n2", Input.Loss.PROCESS_DEATH));
         effects.addAll(after(1000));
-        return effects.stream().anyMatch(Effect.GoOnAlone.class::isInstance);
+        return effects.stream().anyMatch(Effect.ContinueAlone.class::isInstance);
     }
 
     @Test
-    void messages_areReadAsTheyWereWritten() {
-        for (Message message :
+    void messages_roundTrip() {
+        for (NodeMessage message :
                 List.of(
-                        new Message.Generation(9, true, 5, false),
-                        told(1, false),
-                        new Message.Barred("node", 1, 2, -3))) {
-            assertThat(Message.decode(message.encode())).isEqualTo(message);
+                        new NodeMessage.Generation(9, true, 5, false),
+                        generationMessage(1, false),
+                        new NodeMessage.RevocationAck("node", 1, 2, -3))) {
+            assertThat(NodeMessage.decode(message.encode())).isEqualTo(message);
         }
     }
 }

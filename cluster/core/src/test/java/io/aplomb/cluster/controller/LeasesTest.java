@@ -20,48 +20,48 @@ class LeasesTest {
     }
 
     /** Delivers one heartbeat with no latency. */
-    private static void beat(Leases from, String fromName, Leases to, String toName, long nowNs) {
-        to.received(fromName, from.beat(toName, nowNs), nowNs);
+    private static void heartbeat(Leases from, String fromName, Leases to, String toName, long nowNs) {
+        to.received(fromName, from.heartbeat(toName, nowNs), nowNs);
     }
 
     @Test
-    void lease_withTheVoiceOfOneOther_countsFromWhenItWasAskedFor() {
+    void lease_withOneOtherGrant_countsFromRequest() {
         Leases a = node("a");
         Leases b = node("b");
-        beat(a, "a", b, "b", 1000 * MS);
-        beat(b, "b", a, "a", 1100 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
+        heartbeat(b, "b", a, "a", 1100 * MS);
 
         assertThat(a.leaseUntilNs(1100 * MS)).isEqualTo(1300 * MS);
     }
 
     @Test
-    void lease_withoutAnyOther_isNone() {
+    void lease_withoutOtherGrants_isNotHeld() {
         Leases a = node("a");
 
         assertThat(a.leaseUntilNs(1000 * MS)).isLessThan(1000 * MS);
     }
 
     @Test
-    void voice_forABarredSession_isNotGiven_andTheLastOneStillCounts() {
+    void grant_forRevokedSession_isNotIssued_andLastOneStaysValid() {
         Leases a = node("a");
         Leases b = node("b");
-        beat(a, "a", b, "b", 1000 * MS);
-        beat(b, "b", a, "a", 1010 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
+        heartbeat(b, "b", a, "a", 1010 * MS);
         b.update(VOTERS, true, Map.of("b", 1L, "c", 1L), LEASE);
-        beat(a, "a", b, "b", 1050 * MS);
-        beat(b, "b", a, "a", 1060 * MS);
+        heartbeat(a, "a", b, "b", 1050 * MS);
+        heartbeat(b, "b", a, "a", 1060 * MS);
 
         assertThat(a.leaseUntilNs(1060 * MS)).isEqualTo(1300 * MS);
         assertThat(b.remainingMs("a", 1060 * MS)).isEqualTo(240);
     }
 
     @Test
-    void voice_forANodeThatFellSilent_countsNoLongerWhateverIsSentToIt() {
+    void grant_repeatedToSilentNode_isNotExtended() {
         Leases a = node("a");
         Leases b = node("b");
-        beat(a, "a", b, "b", 1000 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
         for (long nowMs = 1000; nowMs <= 1200; nowMs += 50) {
-            LeaseBeat _ = b.beat("a", nowMs * MS);
+            LeaseHeartbeat _ = b.heartbeat("a", nowMs * MS);
         }
         b.update(VOTERS, true, Map.of("b", 1L, "c", 1L), LEASE);
 
@@ -69,75 +69,75 @@ class LeasesTest {
     }
 
     @Test
-    void voice_ofAProcessThatJustStarted_mayHaveBeenGivenUntilThen() {
+    void grant_ofPreviousProcess_isAssumedAtStartup() {
         Leases b = new Leases("b", LEASE, LEASE, 5000 * MS);
 
         assertThat(b.remainingMs("a", 5100 * MS)).isEqualTo(200);
     }
 
     @Test
-    void voice_beforeOnesOwnSession_isNotGiven() {
+    void grant_beforeVoterHasSession_isNotIssued() {
         Leases a = node("a");
         Leases b = new Leases("b", LEASE, LEASE, 0);
         b.update(VOTERS, false, Map.of("a", 1L, "b", 1L, "c", 1L), LEASE);
-        beat(a, "a", b, "b", 1000 * MS);
-        beat(b, "b", a, "a", 1010 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
+        heartbeat(b, "b", a, "a", 1010 * MS);
 
         assertThat(a.leaseUntilNs(1010 * MS)).isLessThan(1010 * MS);
     }
 
     @Test
-    void lease_ofAnOlderSession_isNoneForTheNewOne() {
+    void lease_ofOlderSession_isInvalidForNewOne() {
         Leases a = node("a");
         Leases b = node("b");
-        beat(a, "a", b, "b", 1000 * MS);
-        beat(b, "b", a, "a", 1010 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
+        heartbeat(b, "b", a, "a", 1010 * MS);
         a.update(VOTERS, true, Map.of("a", 2L, "b", 1L, "c", 1L), LEASE);
 
         assertThat(a.leaseUntilNs(1020 * MS)).isLessThan(1020 * MS);
     }
 
     @Test
-    void bar_isOver_whenAMajorityHasTold_afterTheLongestOfIt() {
-        Bars bars = new Bars();
+    void revocation_acknowledgedByMajority_expiresWithLongestGrant() {
+        LeaseRevocations revocations = new LeaseRevocations();
         NodeSession session = new NodeSession(7, "x", true, true, 1, 0);
-        bars.tell("b", new Message.Barred("a", 7, 1, 100), 1000 * MS);
-        assertThat(bars.overNs("a", session, VOTERS)).isEqualTo(Bars.NEVER_NS);
+        revocations.record("b", new NodeMessage.RevocationAck("a", 7, 1, 100), 1000 * MS);
+        assertThat(revocations.expiryNs("a", session, VOTERS)).isEqualTo(LeaseRevocations.NEVER_NS);
 
-        bars.tell("c", new Message.Barred("a", 7, 1, 250), 1010 * MS);
-        assertThat(bars.overNs("a", session, VOTERS)).isEqualTo(1260 * MS);
+        revocations.record("c", new NodeMessage.RevocationAck("a", 7, 1, 250), 1010 * MS);
+        assertThat(revocations.expiryNs("a", session, VOTERS)).isEqualTo(1260 * MS);
     }
 
     @Test
-    void bar_toldForAnEarlierBarOfTheSession_doesNotCount() {
-        Bars bars = new Bars();
-        bars.tell("b", new Message.Barred("a", 7, 1, 0), 1000 * MS);
-        bars.tell("c", new Message.Barred("a", 7, 1, 0), 1000 * MS);
+    void acknowledgement_ofEarlierRevocation_isIgnored() {
+        LeaseRevocations revocations = new LeaseRevocations();
+        revocations.record("b", new NodeMessage.RevocationAck("a", 7, 1, 0), 1000 * MS);
+        revocations.record("c", new NodeMessage.RevocationAck("a", 7, 1, 0), 1000 * MS);
 
         NodeSession again = new NodeSession(7, "x", true, true, 2, 0);
-        assertThat(bars.overNs("a", again, VOTERS)).isEqualTo(Bars.NEVER_NS);
+        assertThat(revocations.expiryNs("a", again, VOTERS)).isEqualTo(LeaseRevocations.NEVER_NS);
     }
 
     @Test
-    void bar_toldByWhoHasNoVote_doesNotCount() {
-        Bars bars = new Bars();
+    void acknowledgement_byNonVoter_isIgnored() {
+        LeaseRevocations revocations = new LeaseRevocations();
         NodeSession session = new NodeSession(7, "x", true, true, 1, 0);
-        bars.tell("b", new Message.Barred("a", 7, 1, 0), 1000 * MS);
-        bars.tell("listener", new Message.Barred("a", 7, 1, 0), 1000 * MS);
+        revocations.record("b", new NodeMessage.RevocationAck("a", 7, 1, 0), 1000 * MS);
+        revocations.record("listener", new NodeMessage.RevocationAck("a", 7, 1, 0), 1000 * MS);
 
-        assertThat(bars.overNs("a", session, VOTERS)).isEqualTo(Bars.NEVER_NS);
+        assertThat(revocations.expiryNs("a", session, VOTERS)).isEqualTo(LeaseRevocations.NEVER_NS);
     }
 
     @Test
-    void voice_whileTheTimeGetsShorter_countsAsLongAsItWasGivenFor() {
+    void grant_whenLeaseTimeShrinks_keepsOriginalDuration() {
         Leases a = node("a");
         Leases b = node("b");
         b.update(VOTERS, true, ALL, 5000);
-        beat(a, "a", b, "b", 1000 * MS);
-        beat(b, "b", a, "a", 1010 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
+        heartbeat(b, "b", a, "a", 1010 * MS);
         b.update(VOTERS, true, ALL, 100);
-        beat(a, "a", b, "b", 1050 * MS);
-        beat(b, "b", a, "a", 1060 * MS);
+        heartbeat(a, "a", b, "b", 1050 * MS);
+        heartbeat(b, "b", a, "a", 1060 * MS);
 
         a.update(VOTERS, true, ALL, 100);
         long until = a.leaseUntilNs(1060 * MS);
@@ -149,12 +149,12 @@ class LeasesTest {
     }
 
     @Test
-    void voice_whileTheTimeGetsLonger_isToldAsLongFromTheFirst() {
+    void grant_whenLeaseTimeGrows_reportsLongerDurationImmediately() {
         Leases a = node("a");
         Leases b = node("b");
-        beat(a, "a", b, "b", 1000 * MS);
+        heartbeat(a, "a", b, "b", 1000 * MS);
         b.update(VOTERS, true, ALL, 5000);
-        beat(b, "b", a, "a", 1010 * MS);
+        heartbeat(b, "b", a, "a", 1010 * MS);
 
         // Node a does not know the longer lease time yet, and does not need to.
         assertThat(a.leaseUntilNs(1010 * MS)).isEqualTo(1310 * MS);
@@ -164,12 +164,12 @@ class LeasesTest {
     }
 
     @Test
-    void voice_ofAFormerProcessWithALongerTime_isNotForgottenForANewOne() {
+    void longerGrant_ofPreviousProcess_isNotHiddenByNewGrant() {
         Leases a = node("a");
         Leases b = new Leases("b", 100, 5000, 1000 * MS);
         b.update(VOTERS, true, ALL, 100);
-        beat(a, "a", b, "b", 1100 * MS);
-        beat(b, "b", a, "a", 1110 * MS);
+        heartbeat(a, "a", b, "b", 1100 * MS);
+        heartbeat(b, "b", a, "a", 1110 * MS);
 
         b.update(VOTERS, true, Map.of("b", 1L, "c", 1L), 100);
         assertThat(b.remainingMs("a", 1200 * MS)).isEqualTo(4800);

@@ -27,7 +27,7 @@ class MembershipTest {
     }
 
     @Test
-    void members_thatNoNodeCouldReach_areRefused() {
+    void members_withInvalidAddresses_areRefused() {
         ClusterState state = ClusterState.initial(THREE);
         for (List<String> addresses :
                 List.of(
@@ -41,7 +41,7 @@ class MembershipTest {
     }
 
     @Test
-    void machine_thatWasTakenOut_isRemembered_untilItIsInAgain() {
+    void removedMember_isDeparted_untilAddedAgain() {
         ClusterState state = ClusterState.initial(THREE);
         ClusterState two = change(state, THREE, of("n1", "n2")).state();
 
@@ -51,15 +51,15 @@ class MembershipTest {
 
     /** Covers a node that joins or restarts after the membership has changed. */
     @Test
-    void nodeThatGoesThroughTheLog_agrees_whateverMembersItKnewBefore() {
+    void logReplay_givesSameState_regardlessOfInitialMembership() {
         Membership two = of("n1", "n2");
         List<Command> log =
                 List.of(
-                        new Command.TakeOffice("n1", 1, two),
+                        new Command.BecomeLeader("n1", 1, two),
                         new Command.NodeUp("n1", "process", Map.of(), 0),
                         new Command.ChangeMembership(two, THREE),
                         new Command.SetTicket("t", "granted", "true"),
-                        new Command.TakeOffice("n2", 2));
+                        new Command.BecomeLeader("n2", 2));
 
         assertThat(replayed(THREE, log)).isEqualTo(replayed(two, log));
     }
@@ -75,7 +75,7 @@ class MembershipTest {
     }
 
     @Test
-    void twoChangesFromTheSameMembers_theSecondIsRefused_andLosesNobody() {
+    void concurrentChanges_secondIsRefused_andNoMemberIsLost() {
         ClusterState state = ClusterState.initial(THREE);
         StateMachine.Applied first = change(state, THREE, of("n1", "n2", "n3", "n4"));
         assertThat(first.reply()).isInstanceOf(Reply.Accepted.class);

@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 /** Deterministic simulation of machines, network links and a replicated log, driven by one seed. Checks continuously that no resource runs twice. */
 final class SimulatedCluster {
     /** A cloned resource, which may run on all nodes at once. */
-    static final String EVERYWHERE = "everywhere";
+    static final String CLONED = "everywhere";
 
     /** A fence device. */
     static final String DEVICE = "fence";
 
-    private final Agenda agenda = new Agenda();
+    private final EventQueue events = new EventQueue();
     private final Map<String, SimulatedNode> nodes = new LinkedHashMap<>();
     private final Set<String> cuts = new HashSet<>();
     private final Set<String> failedStarts = new HashSet<>();
-    private final List<Supplier<String>> story = new ArrayList<>();
+    private final List<Supplier<String>> trace = new ArrayList<>();
     private final SimulatedStore store;
     private final ClusterState initial;
     private final Random random;
@@ -35,16 +35,16 @@ final class SimulatedCluster {
         this.seed = seed;
         this.random = new Random(seed);
         this.initial = ClusterState.initial(membership);
-        this.store = new SimulatedStore(this, agenda, random, initial);
+        this.store = new SimulatedStore(this, events, random, initial);
         for (Member member : membership.members()) {
-            nodes.put(member.name(), new SimulatedNode(member.name(), this, agenda, random));
+            nodes.put(member.name(), new SimulatedNode(member.name(), this, events, random));
         }
         electNow();
     }
 
     private void electNow() {
         store.tick();
-        agenda.after(20 * Agenda.MS, this::electNow);
+        events.after(20 * EventQueue.MS, this::electNow);
         // A node catches up on the entries it missed while partitioned.
         nodes.values().forEach(SimulatedNode::catchUpSoon);
     }
@@ -74,21 +74,21 @@ final class SimulatedCluster {
     }
 
     void run(long ms) {
-        agenda.runUntil(agenda.nowNs() + ms * Agenda.MS);
+        events.runUntil(events.nowNs() + ms * EventQueue.MS);
     }
 
-    void note(String what) {
-        long nowNs = agenda.nowNs();
-        story.add(() -> "%8d ms  %s".formatted(nowNs / Agenda.MS, what));
+    void log(String message) {
+        long nowNs = events.nowNs();
+        trace.add(() -> "%8d ms  %s".formatted(nowNs / EventQueue.MS, message));
     }
 
     void report(String node, ClusterEvent event) {
-        long nowNs = agenda.nowNs();
-        story.add(
+        long nowNs = events.nowNs();
+        trace.add(
                 () ->
                         "%8d ms  %s: %s %s %s %s"
                                 .formatted(
-                                        nowNs / Agenda.MS,
+                                        nowNs / EventQueue.MS,
                                         node,
                                         event.kind(),
                                         event.node(),
@@ -126,13 +126,13 @@ final class SimulatedCluster {
     boolean runsEverywhere() {
         return store.state().membership().members().stream()
                 .filter(Member::runsResources)
-                .allMatch(member -> node(member.name()).active().contains(EVERYWHERE));
+                .allMatch(member -> node(member.name()).active().contains(CLONED));
     }
 
     /** Randomly fails a start, at most once per resource so that it can still run elsewhere. The clone never fails, because it must run on every node. */
     boolean startFails(String resource) {
         return random.nextInt(200) == 0
-                && !resource.equals(EVERYWHERE)
+                && !resource.equals(CLONED)
                 && failedStarts.add(resource);
     }
 
@@ -149,7 +149,7 @@ final class SimulatedCluster {
     void changeSomething() {
         Element configuration =
                 withProperty(
-                        store.state().configuration(), "changed", Long.toString(agenda.nowNs()));
+                        store.state().configuration(), "changed", Long.toString(events.nowNs()));
         nodes.values().stream()
                 .filter(SimulatedNode::isRunning)
                 .findFirst()
@@ -163,8 +163,8 @@ final class SimulatedCluster {
 
     /** Asserts that no resource runs on two nodes. */
     void check() {
-        Map<String, List<String>> places = places();
-        places.forEach(
+        Map<String, List<String>> locations = locations();
+        locations.forEach(
                 (resource, where) -> {
                     if (where.size() > 1) {
                         throw new AssertionError(
@@ -181,27 +181,27 @@ final class SimulatedCluster {
     }
 
     /** Returns the nodes of each resource that may run only once. */
-    Map<String, List<String>> places() {
-        Map<String, List<String>> places = new TreeMap<>();
+    Map<String, List<String>> locations() {
+        Map<String, List<String>> locations = new TreeMap<>();
         for (SimulatedNode node : nodes.values()) {
             for (String resource : node.active()) {
-                if (resource.equals(EVERYWHERE) || resource.equals(DEVICE)) {
+                if (resource.equals(CLONED) || resource.equals(DEVICE)) {
                     continue;
                 }
-                places.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.name());
+                locations.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.name());
             }
         }
-        return places;
+        return locations;
     }
 
     String tail() {
         for (SimulatedNode node : nodes.values()) {
-            note(node.describe());
+            log(node.describe());
         }
-        note(store.state().pending().toString());
-        note(store.state().sessions().toString());
-        int from = Math.max(0, story.size() - 150);
-        return story.subList(from, story.size()).stream()
+        log(store.state().pending().toString());
+        log(store.state().sessions().toString());
+        int from = Math.max(0, trace.size() - 150);
+        return trace.subList(from, trace.size()).stream()
                 .map(Supplier::get)
                 .collect(Collectors.joining("\n"));
     }
@@ -213,8 +213,8 @@ final class SimulatedCluster {
             all.add(primitive("vip" + i, "ocf", "IPaddr2"));
         }
         all.add(
-                Cibs.element("clone", "id", EVERYWHERE + "-clone")
-                        .withChild(primitive(EVERYWHERE, "ocf", "Dummy")));
+                Cibs.element("clone", "id", CLONED + "-clone")
+                        .withChild(primitive(CLONED, "ocf", "Dummy")));
         if (device) {
             all.add(primitive(DEVICE, "stonith", "fence_simulated"));
         }

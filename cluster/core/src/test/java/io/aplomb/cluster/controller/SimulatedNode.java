@@ -14,29 +14,29 @@ import org.jspecify.annotations.Nullable;
 /** A simulated machine that runs the real controller. Its process can be killed, suspended and started, and the machine can lose power. Resources outlive the process until the lease watchdog stops them. */
 final class SimulatedNode {
     /** The maximum time that the lease watchdog takes to stop all resources. */
-    private static final int GUARD_MS = 30;
+    private static final int WATCHDOG_STOP_MS = 30;
 
     private final String name;
     private final SimulatedCluster cluster;
-    private final Agenda agenda;
+    private final EventQueue events;
     private final Random random;
 
     /** The resources that actually run here. */
     private final TreeSet<String> active = new TreeSet<>();
 
-    private final Map<String, OperationOrder> recurring = new LinkedHashMap<>();
+    private final Map<String, OperationRequest> recurring = new LinkedHashMap<>();
     private final Map<String, Integer> lastRc = new HashMap<>();
-    private final Map<String, Long> heardNs = new HashMap<>();
+    private final Map<String, Long> lastHeartbeatNs = new HashMap<>();
     private final Map<String, Boolean> peerUp = new HashMap<>();
     private final Deque<Input> whileFrozen = new ArrayDeque<>();
 
     /** Operations that wait for a lease. */
-    private final Deque<OperationOrder> waiting = new ArrayDeque<>();
+    private final Deque<OperationRequest> waiting = new ArrayDeque<>();
 
     private @Nullable Controller controller;
     private @Nullable Leases leases;
-    private LapsePolicy policy = LapsePolicy.STOP;
-    private int life;
+    private LeaseExpiryPolicy policy = LeaseExpiryPolicy.STOP;
+    private int incarnation;
     private int appliedTo;
     private long calls;
     private boolean powered = true;
@@ -47,12 +47,12 @@ final class SimulatedNode {
     private boolean running;
     private boolean frozen;
     private boolean held;
-    private boolean guardActed;
+    private boolean watchdogActed;
 
-    SimulatedNode(String name, SimulatedCluster cluster, Agenda agenda, Random random) {
+    SimulatedNode(String name, SimulatedCluster cluster, EventQueue events, Random random) {
         this.name = name;
         this.cluster = cluster;
-        this.agenda = agenda;
+        this.events = events;
         this.random = random;
     }
 
@@ -65,8 +65,8 @@ final class SimulatedNode {
     }
 
     /** Returns the number of times the process has started. */
-    int life() {
-        return life;
+    int incarnation() {
+        return incarnation;
     }
 
     boolean isPowered() {
@@ -97,7 +97,7 @@ final class SimulatedNode {
                         appliedTo,
                         own == null
                                 ? 0
-                                : (own.leaseUntilNs(agenda.nowNs()) - agenda.nowNs()) / Agenda.MS,
+                                : (own.leaseUntilNs(events.nowNs()) - events.nowNs()) / EventQueue.MS,
                         peerUp,
                         active);
     }
@@ -106,24 +106,24 @@ final class SimulatedNode {
         if (running || !powered) {
             return;
         }
-        life++;
+        incarnation++;
         running = true;
         frozen = false;
         held = false;
-        guardActed = false;
+        watchdogActed = false;
         appliedTo = 0;
         recurring.clear();
         waiting.clear();
         whileFrozen.clear();
         lastRc.clear();
-        heardNs.clear();
+        lastHeartbeatNs.clear();
         peerUp.clear();
-        leases = new Leases(name, keptLeaseMs, keptLeaseMs, agenda.nowNs());
-        controller = new Controller(name, name + '-' + life, Map.of(), agenda.nowNs());
+        leases = new Leases(name, keptLeaseMs, keptLeaseMs, events.nowNs());
+        controller = new Controller(name, name + '-' + incarnation, Map.of(), events.nowNs());
         on(new Input.Restored(cluster.initial()));
-        int mine = life;
-        agenda.after(random.nextInt(50) * Agenda.MS, () -> beat(mine));
-        agenda.after(random.nextInt(10) * Agenda.MS, () -> tick(mine));
+        int mine = incarnation;
+        events.after(random.nextInt(50) * EventQueue.MS, () -> heartbeat(mine));
+        events.after(random.nextInt(10) * EventQueue.MS, () -> tick(mine));
         catchUpSoon();
     }
 
@@ -136,13 +136,13 @@ final class SimulatedNode {
         frozen = false;
         controller = null;
         leases = null;
-        guardStops();
-        int mine = life;
+        watchdogStopsResources();
+        int mine = incarnation;
         for (SimulatedNode other : cluster.nodes()) {
-            agenda.after(
-                    (5 + random.nextInt(15)) * Agenda.MS,
+            events.after(
+                    (5 + random.nextInt(15)) * EventQueue.MS,
                     () -> {
-                        if (!running && life == mine && cluster.areConnected(name, other.name)) {
+                        if (!running && incarnation == mine && cluster.areConnected(name, other.name)) {
                             other.lose(name, Input.Loss.PROCESS_DEATH);
                         }
                     });
@@ -186,10 +186,10 @@ final class SimulatedNode {
         active.remove(resource);
     }
 
-    private void guardStops() {
-        guardActed = true;
-        agenda.after(
-                random.nextInt(GUARD_MS) * Agenda.MS,
+    private void watchdogStopsResources() {
+        watchdogActed = true;
+        events.after(
+                random.nextInt(WATCHDOG_STOP_MS) * EventQueue.MS,
                 () -> {
                     active.clear();
                     recurring.clear();
@@ -198,11 +198,11 @@ final class SimulatedNode {
     }
 
     void later(int withinMs, Input input) {
-        int mine = life;
-        agenda.after(
-                (1 + random.nextInt(Math.max(1, withinMs))) * Agenda.MS,
+        int mine = incarnation;
+        events.after(
+                (1 + random.nextInt(Math.max(1, withinMs))) * EventQueue.MS,
                 () -> {
-                    if (life == mine) {
+                    if (incarnation == mine) {
                         on(input);
                     }
                 });
@@ -219,31 +219,31 @@ final class SimulatedNode {
         }
         Now now =
                 new Now(
-                        agenda.nowNs(),
-                        1_700_000_000_000L + agenda.nowNs() / Agenda.MS,
+                        events.nowNs(),
+                        1_700_000_000_000L + events.nowNs() / EventQueue.MS,
                         ZoneOffset.UTC);
         for (Effect effect : mine.on(input, now)) {
-            carryOut(effect);
+            perform(effect);
         }
     }
 
-    private void carryOut(Effect effect) {
+    private void perform(Effect effect) {
         switch (effect) {
             case Effect.Submit submit -> cluster.store().submit(this, submit.command());
             case Effect.Send send -> message(send.to(), send.message());
-            case Effect.Execute execute -> execute(execute.order());
+            case Effect.Execute execute -> execute(execute.request());
             case Effect.Forget forget ->
                     recurring
                             .values()
-                            .removeIf(order -> order.resource().equals(forget.resource()));
+                            .removeIf(request -> request.resource().equals(forget.resource()));
             case Effect.StopEverything _ -> {
                 waiting.clear();
                 recurring.clear();
-                int mine = life;
-                agenda.after(
-                        (1 + random.nextInt(GUARD_MS)) * Agenda.MS,
+                int mine = incarnation;
+                events.after(
+                        (1 + random.nextInt(WATCHDOG_STOP_MS)) * EventQueue.MS,
                         () -> {
-                            if (life == mine && running) {
+                            if (incarnation == mine && running) {
                                 active.clear();
                                 on(new Input.AllStopped());
                             }
@@ -258,18 +258,18 @@ final class SimulatedNode {
                     mine.update(update.voters(), update.joined(), update.open(), update.leaseMs());
                 }
             }
-            case Effect.TellBarred tell -> {
+            case Effect.ReportRevocation revocation -> {
                 Leases mine = leases;
                 if (mine != null) {
-                    long remaining = mine.remainingMs(tell.node(), agenda.nowNs());
+                    long remaining = mine.remainingMs(revocation.node(), events.nowNs());
                     message(
-                            tell.to(),
-                            new Message.Barred(tell.node(), tell.session(), tell.bar(), remaining));
+                            revocation.to(),
+                            new NodeMessage.RevocationAck(revocation.node(), revocation.session(), revocation.revocation(), remaining));
                 }
             }
-            case Effect.OnLapse lapse -> policy = lapse.policy();
-            case Effect.GoOnAlone _ -> throw new IllegalStateException("two-node clusters are not simulated");
-            case Effect.BeginAnew _ -> throw new IllegalStateException("only one generation is simulated");
+            case Effect.SetLeaseExpiryPolicy expiry -> policy = expiry.policy();
+            case Effect.ContinueAlone _ -> throw new IllegalStateException("two-node clusters are not simulated");
+            case Effect.RejoinGeneration _ -> throw new IllegalStateException("only one generation is simulated");
             case Effect.Left _ -> {
                 running = false;
                 controller = null;
@@ -282,24 +282,24 @@ final class SimulatedNode {
     /** Simulates a fence device, which powers the machine off, and on again for a reboot, or fails. */
     private void fence(Effect.Fence fence) {
         SimulatedNode target = cluster.node(fence.target());
-        int mine = life;
-        agenda.after(
-                (fence.delayMs() + 100 + random.nextInt(900)) * Agenda.MS,
+        int mine = incarnation;
+        events.after(
+                (fence.delayMs() + 100 + random.nextInt(900)) * EventQueue.MS,
                 () -> {
                     boolean works = !cluster.devicesFail() || random.nextInt(5) > 0;
                     if (works && !fence.action().equals("on")) {
-                        cluster.note("fenced: " + fence.target() + " by " + name);
+                        cluster.log("fenced: " + fence.target() + " by " + name);
                         target.powerOff();
                         if (fence.action().equals("reboot")) {
-                            agenda.after(
-                                    (1000 + random.nextInt(2000)) * Agenda.MS,
+                            events.after(
+                                    (1000 + random.nextInt(2000)) * EventQueue.MS,
                                     () -> {
                                         target.powerOn();
                                         target.start();
                                     });
                         }
                     }
-                    if (life == mine) {
+                    if (incarnation == mine) {
                         on(
                                 new Input.FencingFinished(
                                         new FencingRecord(
@@ -308,14 +308,14 @@ final class SimulatedNode {
                                                 SimulatedCluster.DEVICE,
                                                 name,
                                                 works,
-                                                1_700_000_000_000L + agenda.nowNs() / Agenda.MS,
+                                                1_700_000_000_000L + events.nowNs() / EventQueue.MS,
                                                 works ? "" : "it does not answer")));
                     }
                 });
     }
 
-    private void message(String to, Message message) {
-        Message read = Message.decode(message.encode());
+    private void message(String to, NodeMessage message) {
+        NodeMessage read = NodeMessage.decode(message.encode());
         if (read == null) {
             throw new IllegalStateException("a message that cannot be read");
         }
@@ -324,8 +324,8 @@ final class SimulatedNode {
             // Lost with its link.
             return;
         }
-        agenda.after(
-                random.nextInt(3) * Agenda.MS,
+        events.after(
+                random.nextInt(3) * EventQueue.MS,
                 () -> {
                     if (other == this || cluster.areConnected(name, to)) {
                         other.on(new Input.Received(name, read));
@@ -333,74 +333,74 @@ final class SimulatedNode {
                 });
     }
 
-    private void execute(OperationOrder order) {
+    private void execute(OperationRequest request) {
         Leases mine = leases;
-        if (mine == null || mine.leaseUntilNs(agenda.nowNs()) < agenda.nowNs()) {
-            waiting.add(order);
+        if (mine == null || mine.leaseUntilNs(events.nowNs()) < events.nowNs()) {
+            waiting.add(request);
             return;
         }
-        String key = order.resource() + '/' + order.operation() + '/' + order.intervalMs();
-        switch (order.operation()) {
+        String key = request.resource() + '/' + request.operation() + '/' + request.intervalMs();
+        switch (request.operation()) {
             case "start", "migrate_from" -> {
-                active.add(order.resource());
+                active.add(request.resource());
                 cluster.check();
-                finish(order, cluster.startFails(order.resource()) ? 1 : 0, 30);
+                finish(request, cluster.startFails(request.resource()) ? 1 : 0, 30);
             }
             case "stop" ->
                     afterwards(
                             20,
                             () -> {
-                                active.remove(order.resource());
-                                finish(order, 0, 1);
+                                active.remove(request.resource());
+                                finish(request, 0, 1);
                             });
             case "cancel" -> {
-                String operation = order.parameters().getOrDefault("CRM_meta_operation", "monitor");
-                recurring.remove(order.resource() + '/' + operation + '/' + order.intervalMs());
-                finish(order, 0, 5);
+                String operation = request.parameters().getOrDefault("CRM_meta_operation", "monitor");
+                recurring.remove(request.resource() + '/' + operation + '/' + request.intervalMs());
+                finish(request, 0, 5);
             }
             case "monitor" -> {
-                int rc = active.contains(order.resource()) ? 0 : 7;
-                if (order.intervalMs() > 0) {
-                    recurring.put(key, order);
+                int rc = active.contains(request.resource()) ? 0 : 7;
+                if (request.intervalMs() > 0) {
+                    recurring.put(key, request);
                     lastRc.put(key, rc);
-                    agenda.after(order.intervalMs() * Agenda.MS, () -> monitor(key, order));
+                    events.after(request.intervalMs() * EventQueue.MS, () -> monitor(key, request));
                 }
-                finish(order, rc, 10);
+                finish(request, rc, 10);
             }
-            default -> finish(order, 0, 10);
+            default -> finish(request, 0, 10);
         }
     }
 
-    private void afterwards(int withinMs, Runnable what) {
-        int mine = life;
-        agenda.after(
-                random.nextInt(withinMs) * Agenda.MS,
+    private void afterwards(int withinMs, Runnable action) {
+        int mine = incarnation;
+        events.after(
+                random.nextInt(withinMs) * EventQueue.MS,
                 () -> {
-                    if (life == mine && running && powered) {
-                        what.run();
+                    if (incarnation == mine && running && powered) {
+                        action.run();
                     }
                 });
     }
 
-    private void monitor(String key, OperationOrder order) {
-        if (recurring.get(key) != order || !running || !powered) {
+    private void monitor(String key, OperationRequest request) {
+        if (recurring.get(key) != request || !running || !powered) {
             return;
         }
-        int rc = active.contains(order.resource()) ? 0 : 7;
+        int rc = active.contains(request.resource()) ? 0 : 7;
         if (!frozen && lastRc.put(key, rc) != rc) {
-            finish(order, rc, 5);
+            finish(request, rc, 5);
         }
-        agenda.after(order.intervalMs() * Agenda.MS, () -> monitor(key, order));
+        events.after(request.intervalMs() * EventQueue.MS, () -> monitor(key, request));
     }
 
-    private void finish(OperationOrder order, int rc, int withinMs) {
+    private void finish(OperationRequest request, int rc, int withinMs) {
         long call = ++calls;
-        long nowS = 1_700_000_000L + agenda.nowNs() / Agenda.MS / 1000;
+        long nowS = 1_700_000_000L + events.nowNs() / EventQueue.MS / 1000;
         later(
                 withinMs,
                 new Input.Finished(
                         new OperationResult(
-                                order,
+                                request,
                                 call,
                                 rc,
                                 OperationResult.Status.DONE,
@@ -411,8 +411,8 @@ final class SimulatedNode {
                                 nowS)));
     }
 
-    private void beat(int mine) {
-        if (life != mine || !running || !powered) {
+    private void heartbeat(int mine) {
+        if (incarnation != mine || !running || !powered) {
             return;
         }
         Leases own = leases;
@@ -421,22 +421,22 @@ final class SimulatedNode {
                 if (other == this || !cluster.areConnected(name, other.name)) {
                     continue;
                 }
-                LeaseBeat beat = LeaseBeat.decode(own.beat(other.name, agenda.nowNs()).encode());
-                if (beat != null) {
-                    agenda.after(random.nextInt(4) * Agenda.MS, () -> other.hear(name, beat));
+                LeaseHeartbeat heartbeat = LeaseHeartbeat.decode(own.heartbeat(other.name, events.nowNs()).encode());
+                if (heartbeat != null) {
+                    events.after(random.nextInt(4) * EventQueue.MS, () -> other.receiveHeartbeat(name, heartbeat));
                 }
             }
         }
-        agenda.after((40 + random.nextInt(20)) * Agenda.MS, () -> beat(mine));
+        events.after((40 + random.nextInt(20)) * EventQueue.MS, () -> heartbeat(mine));
     }
 
-    private void hear(String from, LeaseBeat beat) {
+    private void receiveHeartbeat(String from, LeaseHeartbeat heartbeat) {
         Leases own = leases;
         if (!isRunning() || own == null) {
             return;
         }
-        own.received(from, beat, agenda.nowNs());
-        heardNs.put(from, agenda.nowNs());
+        own.received(from, heartbeat, events.nowNs());
+        lastHeartbeatNs.put(from, events.nowNs());
         if (!peerUp.getOrDefault(from, false)) {
             peerUp.put(from, true);
             on(new Input.PeerUp(from));
@@ -452,32 +452,32 @@ final class SimulatedNode {
 
     /** Runs every ten milliseconds: detects silent peers, checks the lease and ticks the controller. */
     private void tick(int mine) {
-        if (life != mine || !running || !powered) {
+        if (incarnation != mine || !running || !powered) {
             return;
         }
-        guard();
+        runWatchdog();
         if (!frozen) {
             for (Map.Entry<String, Boolean> peer : Map.copyOf(peerUp).entrySet()) {
-                long silence = agenda.nowNs() - heardNs.getOrDefault(peer.getKey(), 0L);
-                if (peer.getValue() && silence > 200 * Agenda.MS) {
+                long silence = events.nowNs() - lastHeartbeatNs.getOrDefault(peer.getKey(), 0L);
+                if (peer.getValue() && silence > 200 * EventQueue.MS) {
                     lose(peer.getKey(), Input.Loss.SILENCE);
                 }
             }
-            lookForLeader();
+            pollLeader();
             on(new Input.Tick());
         }
-        agenda.after(10 * Agenda.MS, () -> tick(mine));
+        events.after(10 * EventQueue.MS, () -> tick(mine));
     }
 
     /** Polls for the leader, because notifications can be lost. */
-    private void lookForLeader() {
+    private void pollLeader() {
         SimulatedStore store = cluster.store();
         String leader = store.leader();
         Controller mine = controller;
         if (leader == null || mine == null || !store.isLed() || !store.reaches(this)) {
             return;
         }
-        if (leader.equals(name) && mine.leadsTerm() != store.term()) {
+        if (leader.equals(name) && mine.leaderTerm() != store.term()) {
             catchUp();
             on(new Input.Leads(store.term()));
         } else if (!leader.equals(name) && !leader.equals(mine.leader())) {
@@ -486,44 +486,44 @@ final class SimulatedNode {
     }
 
     /** Simulates the lease watchdog, which enforces the deadline even while the process is suspended. */
-    private void guard() {
+    private void runWatchdog() {
         Leases own = leases;
         if (own == null) {
             return;
         }
         boolean valid =
                 frozen
-                        ? held && agenda.nowNs() < frozenDeadlineNs
-                        : agenda.nowNs() < own.leaseUntilNs(agenda.nowNs());
+                        ? held && events.nowNs() < frozenDeadlineNs
+                        : events.nowNs() < own.leaseUntilNs(events.nowNs());
         if (!frozen) {
-            frozenDeadlineNs = own.leaseUntilNs(agenda.nowNs());
+            frozenDeadlineNs = own.leaseUntilNs(events.nowNs());
         }
         if (valid && !frozen) {
-            List<OperationOrder> due = List.copyOf(waiting);
+            List<OperationRequest> due = List.copyOf(waiting);
             waiting.clear();
             due.forEach(this::execute);
         }
         if (valid && !held) {
             held = true;
-            guardActed = false;
+            watchdogActed = false;
             on(new Input.LeaseHeld());
         } else if (!valid && held) {
             held = false;
-            if (policy == LapsePolicy.STOP && !guardActed) {
-                guardStops();
+            if (policy == LeaseExpiryPolicy.STOP && !watchdogActed) {
+                watchdogStopsResources();
             }
-            on(new Input.LeaseLapsed());
+            on(new Input.LeaseExpired());
         }
     }
 
     private long frozenDeadlineNs;
 
     void catchUpSoon() {
-        int mine = life;
-        agenda.after(
-                random.nextInt(8) * Agenda.MS,
+        int mine = incarnation;
+        events.after(
+                random.nextInt(8) * EventQueue.MS,
                 () -> {
-                    if (life == mine) {
+                    if (incarnation == mine) {
                         catchUp();
                     }
                 });

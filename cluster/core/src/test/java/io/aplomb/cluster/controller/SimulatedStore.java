@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 /** A replicated log with the same contract as the real one, over the links of a {@link SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits nothing; a deposed leader may briefly believe that it still leads; and the outcome of a submission may remain unknown. */
 final class SimulatedStore {
     private final SimulatedCluster cluster;
-    private final Agenda agenda;
+    private final EventQueue events;
     private final Random random;
     private final List<Command> log = new ArrayList<>();
     private final List<StateMachine.Applied> applied = new ArrayList<>();
     private ClusterState state;
     private @Nullable String leader;
-    private int leaderLife;
+    private int leaderIncarnation;
     private long term;
     private boolean electing;
 
-    SimulatedStore(SimulatedCluster cluster, Agenda agenda, Random random, ClusterState initial) {
+    SimulatedStore(SimulatedCluster cluster, EventQueue events, Random random, ClusterState initial) {
         this.cluster = cluster;
-        this.agenda = agenda;
+        this.events = events;
         this.random = random;
         this.state = initial;
     }
@@ -52,25 +52,25 @@ final class SimulatedStore {
 
     /** Returns whether the elected process is still running. After a restart, it needs a new term. */
     boolean isLed() {
-        return leader != null && cluster.node(leader).life() == leaderLife;
+        return leader != null && cluster.node(leader).incarnation() == leaderIncarnation;
     }
 
     /** Checks whether an election is needed. Called every few milliseconds. */
     void tick() {
-        if (leader != null && (!hasMajority(leader) || cluster.node(leader).life() != leaderLife)) {
+        if (leader != null && (!hasMajority(leader) || cluster.node(leader).incarnation() != leaderIncarnation)) {
             leader = null;
             // The leader does not know yet; notify the nodes that can be reached.
-            cluster.nodes().forEach(node -> toldLater(node, null, term));
+            cluster.nodes().forEach(node -> notifyLater(node, null, term));
         }
         if (leader == null && !electing) {
             electing = true;
-            agenda.after((80 + random.nextInt(150)) * Agenda.MS, this::elect);
+            events.after((80 + random.nextInt(150)) * EventQueue.MS, this::elect);
         }
     }
 
     private void elect() {
         electing = false;
-        List<String> able =
+        List<String> candidates =
                 state.membership().members().stream()
                         .filter(Member::votes)
                         .map(Member::name)
@@ -85,17 +85,17 @@ final class SimulatedStore {
                                                         ? 0
                                                         : 1))
                         .toList();
-        if (leader != null || able.isEmpty()) {
+        if (leader != null || candidates.isEmpty()) {
             return;
         }
-        String elected = able.get(random.nextInt(Math.max(1, able.size() - 1)));
+        String elected = candidates.get(random.nextInt(Math.max(1, candidates.size() - 1)));
         leader = elected;
-        leaderLife = cluster.node(elected).life();
+        leaderIncarnation = cluster.node(elected).incarnation();
         term++;
         long now = term;
         SimulatedNode node = cluster.node(elected);
-        agenda.after(
-                (2 + random.nextInt(10)) * Agenda.MS,
+        events.after(
+                (2 + random.nextInt(10)) * EventQueue.MS,
                 () -> {
                     if (elected.equals(leader) && term == now) {
                         node.catchUp();
@@ -104,18 +104,18 @@ final class SimulatedStore {
                 });
         for (SimulatedNode other : cluster.nodes()) {
             if (other != node) {
-                toldLater(other, elected, now);
+                notifyLater(other, elected, now);
             }
         }
     }
 
-    private void toldLater(SimulatedNode node, @Nullable String who, long since) {
-        agenda.after(
-                (1 + random.nextInt(150)) * Agenda.MS,
+    private void notifyLater(SimulatedNode node, @Nullable String newLeader, long since) {
+        events.after(
+                (1 + random.nextInt(150)) * EventQueue.MS,
                 () -> {
-                    boolean reachable = who == null || cluster.areConnected(node.name(), who);
+                    boolean reachable = newLeader == null || cluster.areConnected(node.name(), newLeader);
                     if (term == since && reachable && !node.name().equals(leader)) {
-                        node.on(new Input.Follows(who, since));
+                        node.on(new Input.Follows(newLeader, since));
                     }
                 });
     }
@@ -136,8 +136,8 @@ final class SimulatedStore {
 
     /** Forwards a node's command to the leader, which commits it. */
     void submit(SimulatedNode from, Command command) {
-        agenda.after(
-                (1 + random.nextInt(4)) * Agenda.MS,
+        events.after(
+                (1 + random.nextInt(4)) * EventQueue.MS,
                 () -> {
                     String to = leader;
                     boolean reaches =

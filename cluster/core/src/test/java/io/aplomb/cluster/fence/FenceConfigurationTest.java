@@ -15,7 +15,7 @@ class FenceConfigurationTest {
             RuleInput.at(OffsetDateTime.parse("2026-11-21T12:00:00+00:00"));
 
     @Test
-    void devices_areThoseOfClassStonith_thatAreNotSwitchedOff_norBanned() {
+    void devices_areStonithResources_neitherDisabledNorBanned() {
         Element cib =
                 cib(
                         element(
@@ -77,7 +77,7 @@ class FenceConfigurationTest {
     }
 
     @Test
-    void topology_isInOrder_andOfTheMostParticularKind() {
+    void topology_isSorted_andUsesMostSpecificTarget() {
         Element cib =
                 cib(
                         element(
@@ -156,8 +156,8 @@ class FenceConfigurationTest {
     }
 
     @Test
-    void patternThatIsNone_isForNobody() {
-        assertThat(new FenceLevel.Names("(").matches("n1", Map.of())).isFalse();
+    void invalidPattern_matchesNoNode() {
+        assertThat(new FenceLevel.NamePattern("(").matches("n1", Map.of())).isFalse();
     }
 
     private static Element cib(Element... sections) {

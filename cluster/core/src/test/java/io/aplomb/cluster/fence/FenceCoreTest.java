@@ -18,7 +18,7 @@ class FenceCoreTest {
     private static final String PLAIN = "pcmk_host_list=n1,n2,n3";
 
     private final FenceCore core = new FenceCore("n9");
-    private final List<String> told = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
     private final Map<String, FenceMetadata> agents = new HashMap<>();
 
     /** The exit status and the duration in milliseconds, by device and action. */
@@ -28,14 +28,14 @@ class FenceCoreTest {
     private final Map<String, String> outputs = new HashMap<>();
     private final PriorityQueue<Due> due = new PriorityQueue<>();
     private long nowMs;
-    private long order;
+    private long request;
 
     /** A scheduled simulation event. */
-    private record Due(long atMs, long order, FenceInput input) implements Comparable<Due> {
+    private record Due(long atMs, long request, FenceInput input) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
             int byTime = Long.compare(atMs, other.atMs);
-            return byTime == 0 ? Long.compare(order, other.order) : byTime;
+            return byTime == 0 ? Long.compare(request, other.request) : byTime;
         }
     }
 
@@ -47,7 +47,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void noDevice_fails_andSaysSo() {
+    void noDevice_failsWithReason() {
         configure(List.of());
         fence("n1", "reboot");
         assertThat(run()).containsExactly("0 n1 not fenced: no device is configured");
@@ -82,7 +82,7 @@ class FenceCoreTest {
                         "2000 a off n1",
                         "3000 a off n1",
                         "3000 n1 fenced by a");
-        told.clear();
+        lines.clear();
         configure(List.of(), device("a", PLAIN + " pcmk_off_retries=9 pcmk_off_timeout=3"));
         answer("a", "off", 1, 1, 1, 1, 1);
         fence("n1", "off");
@@ -106,7 +106,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void priority_decidesWhoIsTriedFirst() {
+    void priority_determinesDeviceOrder() {
         FenceDevice low = device("low", PLAIN);
         FenceDevice high = new FenceDevice("high", "fence_high", low.parameters(), 5);
         configure(List.of(), low, high);
@@ -123,7 +123,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void agentThatIsNotThere_isSaid() {
+    void missingAgent_isReported() {
         configure(List.of(), device("a", PLAIN));
         agents.put("fence_a", FenceMetadata.NONE);
         FenceCore fresh = new FenceCore("n9");
@@ -136,7 +136,7 @@ class FenceCoreTest {
                         0));
         effects.addAll(
                 fresh.on(
-                        new FenceInput.Ordered(new FenceOrder("1", "n1", "off", TIMEOUT_MS, 0), 0),
+                        new FenceInput.FenceRequested(new FenceRequest("1", "n1", "off", TIMEOUT_MS, 0), 0),
                         0));
         assertThat(effects).containsExactly(new FenceEffect.Describe("fence_a"));
         assertThat(
@@ -153,12 +153,12 @@ class FenceCoreTest {
     }
 
     @Test
-    void dynamicList_isAskedOnce_andCountsAMinute() {
+    void dynamicList_isCachedForOneMinute() {
         configure(List.of(), device("a", "login=root"));
         outputs.put("a", "1,n1\n2,n2\n");
         fence("n1", "off");
         assertThat(run()).containsExactly("0 a list -", "0 a off n1", "0 n1 fenced by a");
-        told.clear();
+        lines.clear();
         fence("n2", "off");
         fence("n4", "off");
         assertThat(run())
@@ -166,7 +166,7 @@ class FenceCoreTest {
                         "0 a off n2",
                         "0 n4 not fenced: a: the node is not in its host list",
                         "0 n2 fenced by a");
-        told.clear();
+        lines.clear();
         nowMs = 61_000;
         fence("n2", "off");
         assertThat(run()).startsWith("61000 a list -");
@@ -195,18 +195,18 @@ class FenceCoreTest {
     }
 
     @Test
-    void delays_addUp_andTheOrdersOnlyOnce() {
+    void delays_addUp_andRequestDelayAppliesOnce() {
         configure(
                 List.of(),
                 device("a", PLAIN + " pcmk_delay_base=1 pcmk_off_retries=1"),
                 device("b", PLAIN + " pcmk_delay_base=2 pcmk_delay_max=4"));
         answer("a", "off", 1);
-        order("n1", "off", 5_000, 0.5);
+        request("n1", "off", 5_000, 0.5);
         assertThat(run()).containsExactly("6000 a off n1", "9000 b off n1", "9000 n1 fenced by b");
-        told.clear();
+        lines.clear();
         long from = nowMs;
         answer("a", "off", 0);
-        order("n1", "off", -1, 0.5);
+        request("n1", "off", -1, 0.5);
         assertThat(run()).startsWith(from + " a off n1");
     }
 
@@ -221,7 +221,7 @@ class FenceCoreTest {
         fence("n1", "off");
         assertThat(run())
                 .containsExactly("0 a off n1", "0 b off n1", "0 c off n1", "0 n1 fenced by c");
-        told.clear();
+        lines.clear();
         fence("n2", "off");
         assertThat(run())
                 .as("no level is for it")
@@ -229,7 +229,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void rebootBySeveral_isOffByAll_thenOnByAll_whateverOnSays() {
+    void multiDeviceReboot_runsAllOffThenAllOn_ignoringOnFailures() {
         configure(
                 List.of(level("n1", 1, "a", "b")),
                 device("a", PLAIN + " pcmk_on_retries=1"),
@@ -246,7 +246,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void rebootBySeveral_secondHalf_leavesOutWhatUnfences() {
+    void multiDeviceReboot_onPhase_skipsUnfencingDevices() {
         agents.put(
                 "fence_b",
                 new FenceMetadata(
@@ -261,7 +261,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void levelWithADeviceThatIsNotThere_fails() {
+    void levelWithMissingDevice_fails() {
         configure(List.of(level("n1", 1, "gone"), level("n1", 2, "a")), device("a", PLAIN));
         fence("n1", "off");
         assertThat(run()).containsExactly("0 a off n1", "0 n1 fenced by a");
@@ -269,7 +269,7 @@ class FenceCoreTest {
 
     @Test
     void patternsAndAttributes_chooseLevels_namesBeforeAll() {
-        FenceLevel byPattern = new FenceLevel(new FenceLevel.Names("^n[12]$"), 1, List.of("p"));
+        FenceLevel byPattern = new FenceLevel(new FenceLevel.NamePattern("^n[12]$"), 1, List.of("p"));
         FenceLevel byAttribute =
                 new FenceLevel(new FenceLevel.Attribute("rack", "1"), 1, List.of("r"));
         FenceConfiguration configuration =
@@ -299,7 +299,7 @@ class FenceCoreTest {
                 device("b", "pcmk_host_list=n9"));
         fence("n9", "on");
         assertThat(run()).containsExactly("0 a on n9", "0 b on n9", "0 n9 fenced by a,b");
-        told.clear();
+        lines.clear();
         configure(List.of(), device("a", PLAIN));
         fence("n1", "on");
         assertThat(run())
@@ -307,7 +307,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void device_doesOneThingAtATime_unlessItMayDoMore() {
+    void device_runsOneActionAtATime_unlessLimitIsRaised() {
         configure(List.of(), device("a", PLAIN));
         durations.put("a", 100L);
         fence("n1", "off");
@@ -315,7 +315,7 @@ class FenceCoreTest {
         assertThat(run())
                 .containsExactly(
                         "0 a off n1", "100 n1 fenced by a", "100 a off n2", "200 n2 fenced by a");
-        told.clear();
+        lines.clear();
         configure(List.of(), device("a", PLAIN + " pcmk_action_limit=2"));
         fence("n1", "off");
         fence("n2", "off");
@@ -323,11 +323,11 @@ class FenceCoreTest {
     }
 
     @Test
-    void switchingOff_goesBeforeLookingAt() {
+    void fencing_takesPriorityOverMonitoring() {
         configure(List.of(), device("a", PLAIN));
         durations.put("a", 100L);
-        ask("a");
-        ask("a");
+        monitor("a");
+        monitor("a");
         fence("n1", "off");
         assertThat(run())
                 .containsExactly(
@@ -340,7 +340,7 @@ class FenceCoreTest {
     }
 
     @Test
-    void sameOrderTwice_isDoneOnce_andAnsweredTwice() {
+    void duplicateRequest_runsOnce_andGetsTwoReplies() {
         configure(List.of(), device("a", PLAIN));
         durations.put("a", 100L);
         fence("n1", "off");
@@ -350,24 +350,24 @@ class FenceCoreTest {
     }
 
     @Test
-    void personConfirms_orderIsDone_andTheDeviceLetGo() {
+    void manualConfirmation_completesRequest_andAbortsAgent() {
         configure(List.of(), device("a", PLAIN));
         durations.put("a", 100L);
         fence("n1", "off");
         input(new FenceInput.Confirmed("N1"));
-        assertThat(told).containsExactly("0 a off n1", "0 abort", "0 n1 fenced by human");
+        assertThat(lines).containsExactly("0 a off n1", "0 abort", "0 n1 fenced by human");
         assertThat(run()).as("the late answer says nothing").hasSize(3);
     }
 
     @Test
-    void registeredDevice_counts_whateverTheConfigurationSays() {
+    void registeredDevice_isUsed_regardlessOfConfiguration() {
         configure(List.of());
         input(new FenceInput.Registered(device("a", PLAIN)));
         fence("n1", "off");
         assertThat(run()).containsExactly("0 a off n1", "0 n1 fenced by a");
-        told.clear();
+        lines.clear();
         input(new FenceInput.Unregistered("a"));
-        ask("a");
+        monitor("a");
         assertThat(run()).containsExactly("0 looked at: exit status 1 (no such device)");
     }
 
@@ -390,16 +390,16 @@ class FenceCoreTest {
     }
 
     private void fence(String target, String action) {
-        order(target, action, 0, 0);
+        request(target, action, 0, 0);
     }
 
-    private void order(String target, String action, long delayMs, double chance) {
-        FenceOrder wanted = new FenceOrder("id", target, action, TIMEOUT_MS, delayMs);
-        input(new FenceInput.Ordered(wanted, chance));
+    private void request(String target, String action, long delayMs, double random) {
+        FenceRequest wanted = new FenceRequest("id", target, action, TIMEOUT_MS, delayMs);
+        input(new FenceInput.FenceRequested(wanted, random));
     }
 
-    private void ask(String device) {
-        input(new FenceInput.Asked("id", device, TIMEOUT_MS));
+    private void monitor(String device) {
+        input(new FenceInput.MonitorRequested("id", device, TIMEOUT_MS));
     }
 
     /** Runs until no event is left. */
@@ -412,11 +412,11 @@ class FenceCoreTest {
                 input(next.input);
             } else {
                 nowMs = timerMs;
-                input(new FenceInput.TimeCame());
+                input(new FenceInput.Tick());
             }
             timerMs = timerMs();
         }
-        return told;
+        return lines;
     }
 
     private long timerMs() {
@@ -425,10 +425,10 @@ class FenceCoreTest {
     }
 
     private void input(FenceInput input) {
-        core.on(input, TimeUnit.MILLISECONDS.toNanos(nowMs)).forEach(this::carryOut);
+        core.on(input, TimeUnit.MILLISECONDS.toNanos(nowMs)).forEach(this::perform);
     }
 
-    private void carryOut(FenceEffect effect) {
+    private void perform(FenceEffect effect) {
         switch (effect) {
             case FenceEffect.Describe(String agent) -> {
                 if (!agents.containsKey(agent)) {
@@ -438,31 +438,31 @@ class FenceCoreTest {
             }
             case FenceEffect.Run(long run, String device, _, Map<String, String> arguments, _) -> {
                 String action = arguments.getOrDefault("action", "");
-                tell(device + " " + action + " " + arguments.getOrDefault("nodename", "-"));
+                log(device + " " + action + " " + arguments.getOrDefault("nodename", "-"));
                 List<Integer> planned = answers.getOrDefault(device + " " + action, List.of());
                 int status = planned.isEmpty() ? 0 : planned.removeFirst();
-                FenceAnswer answer =
-                        new FenceAnswer(
+                FenceAgentResult answer =
+                        new FenceAgentResult(
                                 Math.max(status, 0),
                                 status < 0,
                                 action.equals("list") ? outputs.getOrDefault(device, "") : "",
                                 status == 0 ? "" : "why");
-                order++;
+                request++;
                 due.add(
                         new Due(
                                 nowMs + durations.getOrDefault(device, 0L),
-                                order,
+                                request,
                                 new FenceInput.Ended(run, answer)));
             }
-            case FenceEffect.Abort _ -> tell("abort");
-            case FenceEffect.Finished(FenceOrder of, boolean succeeded, String by, String why) ->
-                    tell(of.target() + (succeeded ? " fenced by " + by : " not fenced: " + why));
-            case FenceEffect.Answered(_, FenceAnswer answer) -> tell("looked at: " + answer.text());
+            case FenceEffect.Abort _ -> log("abort");
+            case FenceEffect.Finished(FenceRequest of, boolean succeeded, String by, String why) ->
+                    log(of.target() + (succeeded ? " fenced by " + by : " not fenced: " + why));
+            case FenceEffect.MonitorFinished(_, FenceAgentResult answer) -> log("looked at: " + answer.text());
         }
     }
 
-    private void tell(String what) {
-        told.add(nowMs + " " + what);
+    private void log(String what) {
+        lines.add(nowMs + " " + what);
     }
 
     private static FenceDevice device(String name, String parameters) {

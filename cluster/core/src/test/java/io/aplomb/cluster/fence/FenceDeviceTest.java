@@ -102,7 +102,7 @@ class FenceDeviceTest {
     }
 
     @Test
-    void listOfAnAgent_isWordsUpToWhatNoNameHas() {
+    void agentList_tokensEndAtFirstInvalidCharacter() {
         assertThat(HostNames.list("vm one,x\nvm2:y;vm3\nN/A,\n1,node-1.example\non,off\n"))
                 .containsExactly("vm", "one", "x", "vm2", "vm3", "N", "1", "node-1.example");
         assertThat(HostNames.list("")).isEmpty();
@@ -129,27 +129,27 @@ class FenceDeviceTest {
         "pcmk_delay_base=a:1s;b:500ms, off, B, 0, 500",
         "pcmk_delay_base=a:1s;b:500ms, off, c, 0, 0",
     })
-    void delay_isForSwitchingOff(
-            String parameters, String action, String target, double chance, long ms) {
-        assertThat(device("d", parameters).delayMs(action, target, chance)).isEqualTo(ms);
+    void delay_appliesOnlyToOffAndReboot(
+            String parameters, String action, String target, double random, long ms) {
+        assertThat(device("d", parameters).delayMs(action, target, random)).isEqualTo(ms);
     }
 
     @Test
-    void numbers_haveDefaults_andSurviveNonsense() {
+    void numbers_absentOrInvalid_useDefaults() {
         FenceDevice plain = device("d", "");
-        assertThat(plain.tries("off")).isEqualTo(2);
+        assertThat(plain.maxAttempts("off")).isEqualTo(2);
         assertThat(plain.limit()).isEqualTo(1);
         assertThat(plain.timeoutMs("off", 60_000)).isEqualTo(60_000);
         FenceDevice odd = device("d", "pcmk_off_retries=x pcmk_action_limit=x pcmk_off_timeout=x");
-        assertThat(odd.tries("off")).isEqualTo(2);
+        assertThat(odd.maxAttempts("off")).isEqualTo(2);
         assertThat(odd.limit()).isEqualTo(1);
         assertThat(odd.timeoutMs("off", 60_000)).isEqualTo(60_000);
         FenceDevice set =
                 device("d", "pcmk_off_retries=4 pcmk_action_limit=-1 pcmk_off_timeout=3s");
-        assertThat(set.tries("off")).isEqualTo(4);
+        assertThat(set.maxAttempts("off")).isEqualTo(4);
         assertThat(set.limit()).isEqualTo(Integer.MAX_VALUE);
         assertThat(set.timeoutMs("off", 60_000)).isEqualTo(3_000);
-        assertThat(device("d", "pcmk_off_retries=0").tries("off")).isEqualTo(1);
+        assertThat(device("d", "pcmk_off_retries=0").maxAttempts("off")).isEqualTo(1);
     }
 
     @Test
@@ -166,7 +166,7 @@ class FenceDeviceTest {
                         """);
         assertThat(metadata.parameters()).containsExactlyInAnyOrder("plug", "devices");
         assertThat(metadata.unfences()).isTrue();
-        assertThat(metadata.unfencesItsOwn()).isTrue();
+        assertThat(metadata.unfencesOnTargetOnly()).isTrue();
         assertThat(metadata.supports("off")).isTrue();
         assertThat(metadata.supports("reboot")).isFalse();
     }

@@ -53,7 +53,7 @@ final class AgentMetadataReaderTest {
         assertThat(port.required()).isTrue();
         assertThat(port.defaultValue()).isEqualTo("80");
         assertThat(port.type()).isEqualTo("integer");
-        assertThat(port.uniqueGroup()).isEqualTo(AgentMetadata.Parameter.ALONE + "port");
+        assertThat(port.uniqueGroup()).isEqualTo(AgentMetadata.Parameter.SINGLE_GROUP_PREFIX + "port");
         assertThat(port.deprecatedBy()).containsExactly("plug");
         assertThat(agent.parameter("mode").orElseThrow().choices()).containsExactly("a", "b");
         assertThat(agent.parameter("old").orElseThrow().deprecated()).isTrue();
@@ -76,7 +76,7 @@ final class AgentMetadataReaderTest {
     }
 
     @Test
-    void read_whatIsNoDescription_isRefused() {
+    void read_invalidMetadata_isRefused() {
         for (String text :
                 new String[] {
                     "",

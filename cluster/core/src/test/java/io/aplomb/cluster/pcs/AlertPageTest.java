@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
-import io.aplomb.cluster.model.AlertWays;
+import io.aplomb.cluster.model.AlertTransports;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the commands in docs/guides/alerts.md are accepted and that it documents every option. */
 final class AlertPageTest {
-    private static final Path PAGE = ProjectFolder.root().resolve("docs/guides/alerts.md");
+    private static final Path PAGE = ProjectDirectory.root().resolve("docs/guides/alerts.md");
     private static final String PROGRAM = "aplomb ";
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-01-01T00:00:00Z");
 
@@ -34,10 +34,10 @@ final class AlertPageTest {
         assertThat(commands).hasSize(8);
 
         for (String command : commands) {
-            List<String> words = List.of(command.substring(PROGRAM.length()).split(" "));
-            PcsAnswer answer = Pcs.run(new PcsRequest(cib, words, false, NOW, AgentCatalog.none()));
-            assertThat(answer).as(command).isInstanceOf(PcsAnswer.Changed.class);
-            cib = ((PcsAnswer.Changed) answer).cib();
+            List<String> args = List.of(command.substring(PROGRAM.length()).split(" "));
+            PcsResult result = Pcs.run(new PcsRequest(cib, args, false, NOW, AgentCatalog.none()));
+            assertThat(result).as(command).isInstanceOf(PcsResult.Changed.class);
+            cib = ((PcsResult.Changed) result).cib();
         }
 
         Element alerts = cib.childOrEmpty("configuration").childOrEmpty("alerts");
@@ -47,12 +47,12 @@ final class AlertPageTest {
     }
 
     @Test
-    void options_ofEachWay_areOnThePage() throws IOException {
+    void options_ofEachTransport_areOnThePage() throws IOException {
         String page = Files.readString(PAGE);
 
-        for (String way : AlertWays.names()) {
-            assertThat(page).contains("### " + AlertWays.PREFIX + way);
-            for (String option : AlertWays.options(way)) {
+        for (String way : AlertTransports.names()) {
+            assertThat(page).contains("### " + AlertTransports.PREFIX + way);
+            for (String option : AlertTransports.options(way)) {
                 assertThat(page)
                         .as("%s of %s", option, way)
                         .containsPattern("`" + option.replace(".", "\\.") + "(NAME)?`");

@@ -32,7 +32,7 @@ final class CibPushTest {
     }
 
     @Test
-    void apply_olderBase_isRefused() {
+    void apply_olderCib_isRefused() {
         CibPush.Result result =
                 CibPush.apply(
                         cib(7, primitive("a"), ""),
@@ -50,7 +50,7 @@ final class CibPushTest {
     }
 
     @Test
-    void apply_olderBaseWithScope_replacesThatPartAlone() {
+    void apply_olderCibWithScope_replacesOnlyThatSection() {
         String location = "<rsc_location id=\"l\" rsc=\"a\" node=\"n\" score=\"1\"/>";
         CibPush.Result result =
                 CibPush.apply(
@@ -63,7 +63,7 @@ final class CibPushTest {
     }
 
     @Test
-    void apply_scopeThatIsNotThere_isRefused() {
+    void apply_missingScope_isRefused() {
         CibPush.Result result =
                 CibPush.apply(cib(7, "", ""), cib(7, "", ""), "tags", Optional.empty());
 
@@ -74,7 +74,7 @@ final class CibPushTest {
     }
 
     @Test
-    void apply_difference_keepsWhatOthersChangedMeanwhile() {
+    void apply_difference_keepsConcurrentChanges() {
         Element original = cib(5, primitive("a") + primitive("b"), "");
         Element edited = cib(5, primitive("b") + primitive("mine"), "");
         Element meanwhile = cib(7, primitive("a") + primitive("b") + primitive("theirs"), "");
@@ -101,6 +101,6 @@ final class CibPushTest {
         Element base = cib(5, primitive("a"), "");
 
         assertThat(CibPush.apply(cib(6, "", ""), base, "", Optional.of(base)))
-                .isInstanceOf(CibPush.Same.class);
+                .isInstanceOf(CibPush.Unchanged.class);
     }
 }

@@ -21,21 +21,21 @@ final class MutatedCommandsTest {
 
     private final RecordedAgents agents = new RecordedAgents();
     private final List<List<String>> lines = new ArrayList<>();
-    private final List<String> words = new ArrayList<>();
+    private final List<String> args = new ArrayList<>();
 
     MutatedCommandsTest() {
         for (Transcript transcript : Transcript.all()) {
             for (Transcript.Section section : transcript.sections()) {
                 for (Transcript.Step step : section.steps()) {
-                    lines.add(step.words());
-                    words.addAll(step.words());
+                    lines.add(step.args());
+                    args.addAll(step.args());
                 }
             }
         }
     }
 
     @Test
-    void run_mutatedCommandLines_refusesOrLeavesAReadableBase() {
+    void run_mutatedCommandLines_failsCleanlyOrLeavesReadableCib() {
         Random random = new Random(SEED);
         Element cib = Transcript.base("rich");
         for (int run = 0; run < RUNS; run++) {
@@ -44,15 +44,15 @@ final class MutatedCommandsTest {
             }
             List<String> line = mutated(random);
             boolean live = random.nextBoolean();
-            PcsAnswer answer = run(cib, line, live);
-            if (answer instanceof PcsAnswer.Changed changed) {
+            PcsResult result = run(cib, line, live);
+            if (result instanceof PcsResult.Changed changed) {
                 checkReadable(changed.cib(), line);
                 cib = changed.cib();
             }
         }
     }
 
-    private PcsAnswer run(Element cib, List<String> line, boolean live) {
+    private PcsResult run(Element cib, List<String> line, boolean live) {
         try {
             return Pcs.run(new PcsRequest(cib, line, live, NOW, agents));
         } catch (RuntimeException e) {
@@ -75,11 +75,11 @@ final class MutatedCommandsTest {
             switch (random.nextInt(5)) {
                 case 0 -> line.remove(at);
                 case 1 -> line.add(at, line.get(at));
-                case 2 -> line.set(at, words.get(random.nextInt(words.size())));
-                case 3 -> line.add(at, words.get(random.nextInt(words.size())));
+                case 2 -> line.set(at, args.get(random.nextInt(args.size())));
+                case 3 -> line.add(at, args.get(random.nextInt(args.size())));
                 default -> {
-                    String word = line.get(at);
-                    line.set(at, word.substring(0, random.nextInt(word.length() + 1)));
+                    String arg = line.get(at);
+                    line.set(at, arg.substring(0, random.nextInt(arg.length() + 1)));
                 }
             }
         }

@@ -9,29 +9,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The result of a command line, in the form that transcripts store. @param code the exit code @param output the lines of standard output @param errors the lines of standard error @param order the request to the cluster; empty for none @param after the resulting CIB */
-record Outcome(int code, List<String> output, List<String> errors, String order, Element after) {
+/** The result of a command line, in the form that transcripts store. @param code the exit code @param output the lines of standard output @param errors the lines of standard error @param clusterRequest the request to the cluster; empty for none @param after the resulting CIB */
+record Outcome(int code, List<String> output, List<String> errors, String clusterRequest, Element after) {
 
     /** Converts Aplomb's result. */
-    static Outcome of(PcsAnswer answer, Element before) {
-        return switch (answer) {
-            case PcsAnswer.Changed changed ->
+    static Outcome of(PcsResult result, Element before) {
+        return switch (result) {
+            case PcsResult.Changed changed ->
                     new Outcome(
                             0,
                             changed.output().lines().toList(),
                             lines(changed.warnings()),
                             "",
                             changed.cib());
-            case PcsAnswer.Printed printed ->
+            case PcsResult.Printed printed ->
                     new Outcome(
                             0,
                             printed.output().lines().toList(),
                             lines(printed.warnings()),
                             "",
                             before);
-            case PcsAnswer.Refused refused ->
+            case PcsResult.Refused refused ->
                     new Outcome(1, List.of(), lines(refused.errors()), "", before);
-            case PcsAnswer.Delegated delegated ->
+            case PcsResult.Delegated delegated ->
                     new Outcome(
                             0,
                             List.of(),
@@ -80,8 +80,8 @@ record Outcome(int code, List<String> output, List<String> errors, String order,
         if (code != 0) {
             block.add("= " + code);
         }
-        if (!order.isEmpty()) {
-            block.add("? " + order);
+        if (!clusterRequest.isEmpty()) {
+            block.add("? " + clusterRequest);
         }
         withoutUsage(output, asPcs).forEach(line -> block.add(("> " + line).stripTrailing()));
         withoutUsage(errors, asPcs).forEach(line -> block.add(("! " + line).stripTrailing()));

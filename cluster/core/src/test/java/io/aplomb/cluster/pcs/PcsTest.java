@@ -19,17 +19,17 @@ final class PcsTest {
             </resources><constraints/></configuration><status/></cib>
             """;
 
-    private static PcsAnswer run(String... words) {
+    private static PcsResult run(String... args) {
         Element cib = CibReader.readAsWritten(CIB, "cib", new Diagnostics()).orElseThrow();
         OffsetDateTime now = OffsetDateTime.parse("2026-01-01T00:00:00Z");
-        return Pcs.run(new PcsRequest(cib, List.of(words), false, now, AgentCatalog.none()));
+        return Pcs.run(new PcsRequest(cib, List.of(args), false, now, AgentCatalog.none()));
     }
 
     @Test
-    void run_unknownCommand_isRefusedWithWhatWasMeant() {
+    void run_unknownCommand_isRefusedWithSuggestion() {
         assertThat(run("resuorce", "meta", "a", "x=1"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Refused.class,
+                        PcsResult.Refused.class,
                         refused ->
                                 assertThat(refused.errors())
                                         .contains(
@@ -37,7 +37,7 @@ final class PcsTest {
                                                         + " 'resource'?"));
         assertThat(run("resource", "mta", "a", "x=1"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Refused.class,
+                        PcsResult.Refused.class,
                         refused ->
                                 assertThat(refused.errors())
                                         .contains(
@@ -49,17 +49,17 @@ final class PcsTest {
     void run_unknownOption_isRefused() {
         assertThat(run("resource", "meta", "a", "x=1", "--frce"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Refused.class,
+                        PcsResult.Refused.class,
                         refused ->
                                 assertThat(refused.errors())
                                         .contains("Error: option --frce not recognized"));
     }
 
     @Test
-    void run_change_isTheBaseChanged() {
+    void run_change_returnsChangedCib() {
         assertThat(run("resource", "meta", "a", "x=1"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Changed.class,
+                        PcsResult.Changed.class,
                         changed ->
                                 assertThat(
                                                 changed.cib()
@@ -76,15 +76,15 @@ final class PcsTest {
     void run_helpOption_printsTheSyntax() {
         assertThat(run("resource", "meta", "--help"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Printed.class,
+                        PcsResult.Printed.class,
                         printed -> assertThat(printed.output()).contains("meta <resource id"));
     }
 
     @Test
-    void lists_haveAFormForPrograms() {
+    void lists_haveJsonFormat() {
         assertThat(run("constraint", "--output-format", "json"))
                 .isInstanceOfSatisfying(
-                        PcsAnswer.Printed.class,
+                        PcsResult.Printed.class,
                         printed ->
                                 assertThat(printed.output())
                                         .isEqualTo(
@@ -95,7 +95,7 @@ final class PcsTest {
     }
 
     @Test
-    void alert_byAWayOfOurs_isAcceptedWithTheOptionsItKnows() {
+    void alert_builtInTransport_acceptsOnlyItsOptions() {
         assertThat(
                         run(
                                 "alert",
@@ -106,7 +106,7 @@ final class PcsTest {
                                 "header.X-Team=ops",
                                 "meta",
                                 "timeout=5s"))
-                .isInstanceOf(PcsAnswer.Changed.class);
+                .isInstanceOf(PcsResult.Changed.class);
         assertThat(errors("alert", "create", "path=aplomb:mial"))
                 .contains("Error: there is no 'aplomb:mial', did you mean 'aplomb:mail'?");
         assertThat(errors("alert", "create", "path=aplomb:mail", "options", "sever=a"))
@@ -116,7 +116,7 @@ final class PcsTest {
                         "Error: aplomb:mail has no option 'sever', did you mean 'server'? (it has");
     }
 
-    private static List<String> errors(String... words) {
-        return ((PcsAnswer.Refused) run(words)).errors();
+    private static List<String> errors(String... args) {
+        return ((PcsResult.Refused) run(args)).errors();
     }
 }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class RealPcs {
 
     static final String VERSION = "0.11.5";
-    private static final long TIME_OUT_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final Path directory;
 
@@ -24,12 +24,12 @@ final class RealPcs {
     }
 
     /** Returns why the installed pcs cannot be used, or the empty string if it can. */
-    static String absence(Path directory) {
+    static String unavailableReason(Path directory) {
         try {
             Path out = directory.resolve("version");
             Process process =
                     new ProcessBuilder("pcs", "--version").redirectOutput(out.toFile()).start();
-            if (!process.waitFor(TIME_OUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 return "pcs does not respond";
             }
@@ -43,26 +43,26 @@ final class RealPcs {
         }
     }
 
-    Outcome run(Element cib, List<String> words) throws IOException, InterruptedException {
+    Outcome run(Element cib, List<String> args) throws IOException, InterruptedException {
         Path file = directory.resolve("cib.xml");
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
         Files.writeString(file, CibWriter.write(cib));
         List<String> command = new ArrayList<>(List.of("pcs", "-f", file.toString()));
-        command.addAll(words);
+        command.addAll(args);
         Process process =
                 new ProcessBuilder(command)
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile())
                         .start();
         process.getOutputStream().close();
-        if (!process.waitFor(TIME_OUT_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException("pcs timed out: " + words);
+            throw new IOException("pcs timed out: " + args);
         }
         Element after =
                 CibReader.readAsWritten(Files.readString(file), "after", new Diagnostics())
-                        .orElseThrow(() -> new IOException("pcs wrote an invalid CIB: " + words));
+                        .orElseThrow(() -> new IOException("pcs wrote an invalid CIB: " + args));
         return new Outcome(
                 process.exitValue(), Files.readAllLines(out), Files.readAllLines(err), "", after);
     }

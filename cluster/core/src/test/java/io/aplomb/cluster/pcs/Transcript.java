@@ -47,30 +47,30 @@ record Transcript(Path file, List<Section> sections) {
         }
 
         /** Splits the line into arguments, handling quotes as a shell does. */
-        List<String> words() {
-            List<String> words = new ArrayList<>();
-            StringBuilder word = null;
+        List<String> args() {
+            List<String> args = new ArrayList<>();
+            StringBuilder arg = null;
             char quote = 0;
             for (char c : line.toCharArray()) {
                 if (quote != 0 && c == quote) {
                     quote = 0;
                 } else if (quote == 0 && (c == '\'' || c == '"')) {
                     quote = c;
-                    word = word == null ? new StringBuilder() : word;
+                    arg = arg == null ? new StringBuilder() : arg;
                 } else if (quote == 0 && c == ' ') {
-                    if (word != null) {
-                        words.add(word.toString());
+                    if (arg != null) {
+                        args.add(arg.toString());
                     }
-                    word = null;
+                    arg = null;
                 } else {
-                    word = word == null ? new StringBuilder() : word;
-                    word.append(c);
+                    arg = arg == null ? new StringBuilder() : arg;
+                    arg.append(c);
                 }
             }
-            if (word != null) {
-                words.add(word.toString());
+            if (arg != null) {
+                args.add(arg.toString());
             }
-            return words;
+            return args;
         }
     }
 
@@ -112,10 +112,10 @@ record Transcript(Path file, List<Section> sections) {
                     comments.clear();
                 } else if (line.startsWith("$")) {
                     String mark = line.substring(0, line.indexOf(' '));
-                    String words = line.substring(mark.length() + 1);
+                    String args = line.substring(mark.length() + 1);
                     sections.getLast()
                             .steps()
-                            .add(new Step(List.copyOf(comments), mark, words, new ArrayList<>()));
+                            .add(new Step(List.copyOf(comments), mark, args, new ArrayList<>()));
                     comments.clear();
                 } else {
                     sections.getLast().steps().getLast().block().add(line);

@@ -31,12 +31,12 @@ final class TranscriptTest {
 
     private Outcome ours(Element cib, Transcript.Step step) {
         return Outcome.of(
-                Pcs.run(new PcsRequest(cib, step.words(), step.isLive(), NOW, agents)), cib);
+                Pcs.run(new PcsRequest(cib, step.args(), step.isLive(), NOW, agents)), cib);
     }
 
     @ParameterizedTest
     @MethodSource("transcripts")
-    void run_commandLines_giveWhatTheTranscriptSays(Transcript transcript) throws IOException {
+    void run_commandLines_matchTranscript(Transcript transcript) throws IOException {
         String expected = transcript.text();
         for (Transcript.Section section : transcript.sections()) {
             Element cib = Transcript.base(section.base());
@@ -61,10 +61,10 @@ final class TranscriptTest {
     @ParameterizedTest
     @MethodSource("transcripts")
     @Execution(ExecutionMode.CONCURRENT)
-    void run_commandLines_giveWhatTheRealProgramSays(Transcript transcript, @TempDir Path directory)
+    void run_commandLines_matchRealPcs(Transcript transcript, @TempDir Path directory)
             throws IOException, InterruptedException {
-        String absence = RealPcs.absence(directory);
-        Assumptions.assumeTrue(absence.isEmpty(), absence);
+        String unavailableReason = RealPcs.unavailableReason(directory);
+        Assumptions.assumeTrue(unavailableReason.isEmpty(), unavailableReason);
         RealPcs real = new RealPcs(directory);
         String expected = transcript.text();
         if (GoldenFiles.isRecording() || "true".equals(System.getenv("APLOMB_PCS_ALL"))) {
@@ -86,7 +86,7 @@ final class TranscriptTest {
         Element cib = Transcript.base(section.base());
         List<Transcript.Step> steps = section.steps();
         for (Transcript.Step step : steps.subList(0, Math.min(atMost, steps.size()))) {
-            Outcome outcome = step.isCompared() ? real.run(cib, step.words()) : ours(cib, step);
+            Outcome outcome = step.isCompared() ? real.run(cib, step.args()) : ours(cib, step);
             replace(step, outcome.block(cib, step.isCompared()));
             cib = outcome.after();
         }

@@ -69,7 +69,7 @@ final class NameValuesTest {
     }
 
     @Test
-    void unpack_default_takesBackWhatWasGivenBefore() {
+    void unpack_default_removesEarlierValue() {
         String sets = set("x", "1", "n", "#Default", "m", "1") + set("y", "2", "n", "value");
 
         assertThat(unpack(sets)).containsExactly(Map.entry("m", "1"));
@@ -77,7 +77,7 @@ final class NameValuesTest {
     }
 
     @Test
-    void unpack_pairWithoutNameOrValue_isNothing() {
+    void unpack_pairWithoutNameOrValue_isIgnored() {
         assertThat(
                         unpack(
                                 "<s><nvpair name='n'/><nvpair value='v'/><other name='a' value='b'/></s>"))
@@ -91,7 +91,7 @@ final class NameValuesTest {
     }
 
     @Test
-    void addTo_valueThere_staysUnlessReplaced() {
+    void addTo_existingValue_staysUnlessReplaced() {
         List<Element> sets = Trees.all(set("x", "0", "n", "new", "m", "1"));
         Map<String, String> kept = new LinkedHashMap<>(Map.of("n", "old"));
         Map<String, String> replaced = new LinkedHashMap<>(kept);

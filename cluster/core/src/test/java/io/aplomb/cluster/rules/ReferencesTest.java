@@ -44,7 +44,7 @@ final class ReferencesTest {
     }
 
     @Test
-    void resolved_referenceWithinWhatIsReferredTo_isResolvedToo() {
+    void resolved_nestedReference_isResolved() {
         assertThat(
                         resolved(
                                         "<a><rule id='r'><e/></rule><m id='x'><rule id-ref='r'/></m>"
@@ -55,13 +55,13 @@ final class ReferencesTest {
     }
 
     @Test
-    void resolved_referenceToNothing_isTakenOut() {
+    void resolved_danglingReference_isRemoved() {
         assertThat(resolved("<a><m id='x'/><k id-ref='x'/></a>"))
                 .isEqualTo(Trees.of("<a><m id='x'/></a>"));
     }
 
     @Test
-    void resolved_circle_ends() {
+    void resolved_cycle_terminates() {
         assertThat(resolved("<a><rule id='r'><rule id-ref='r'/></rule></a>"))
                 .isEqualTo(Trees.of("<a><rule id='r'><rule id='r'/></rule></a>"));
     }

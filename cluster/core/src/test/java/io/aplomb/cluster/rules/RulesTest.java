@@ -32,7 +32,7 @@ final class RulesTest {
     }
 
     @Test
-    void holds_attributeWithoutNode_isFalseWhateverItSays() {
+    void holds_attributeWithoutNode_isAlwaysFalse() {
         assertThat(holds("<expression attribute='a' operation='not_defined'/>", AT_NOON)).isFalse();
         assertThat(
                         holds(
@@ -162,7 +162,7 @@ final class RulesTest {
     }
 
     @Test
-    void holds_dateSpec_looksAtTheZoneOfNow() {
+    void holds_dateSpec_usesZoneOfCurrentTime() {
         String expression =
                 "<date_expression operation='date_spec'><date_spec hours='9-17'/></date_expression>";
 
@@ -175,7 +175,7 @@ final class RulesTest {
     }
 
     @Test
-    void holds_dateSpecNotUnderstood_restrictsNothing() {
+    void holds_invalidDateSpec_matchesEverything() {
         for (String range : List.of("", "-", "x", "5x", "5-x", "-x")) {
             assertThat(
                             holds(

@@ -36,7 +36,7 @@ final class ScoresTest {
     }
 
     @Test
-    void parse_colours_areWhatTheHealthStrategySays() {
+    void parse_colours_followHealthStrategy() {
         Scores.Colours colours = new Scores.Colours(-Scores.INFINITY, -10, 5);
 
         assertThat(Scores.parse("red", colours)).isEqualTo(-Scores.INFINITY);
@@ -63,7 +63,7 @@ final class ScoresTest {
 
     @ParameterizedTest
     @CsvSource({"1000000, INFINITY", "-1000000, -INFINITY", "999999, 999999", "-3, -3"})
-    void print_score_isWhatParseReads(int score, String text) {
+    void print_score_roundTrips(int score, String text) {
         assertThat(Scores.print(score)).isEqualTo(text);
         assertThat(Scores.parse(text)).isEqualTo(score);
     }

@@ -4,8 +4,8 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.RandomConfiguration.Health;
-import io.aplomb.cluster.schedule.RandomConfiguration.Made;
-import io.aplomb.cluster.schedule.RandomConfiguration.Sort;
+import io.aplomb.cluster.schedule.RandomConfiguration.GeneratedResource;
+import io.aplomb.cluster.schedule.RandomConfiguration.Kind;
 import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class RandomCluster {
     private static final String KEY = "1:0:%d:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee";
 
     private final Random random;
-    private final boolean calm;
+    private final boolean healthy;
     private final RandomConfiguration configuration;
 
     /** The history entries, by node. */
@@ -30,19 +30,19 @@ final class RandomCluster {
     private final Map<Integer, StringBuilder> attributes = new LinkedHashMap<>();
     private int calls;
 
-    private RandomCluster(long seed, boolean calm) {
+    private RandomCluster(long seed, boolean healthy) {
         this.random = new Random(seed);
-        this.calm = calm;
-        this.configuration = new RandomConfiguration(random, calm);
+        this.healthy = healthy;
+        this.configuration = new RandomConfiguration(random, healthy);
     }
 
     /** Returns a cluster with failures. */
-    static String troubled(long seed) {
+    static String withFailures(long seed) {
         return new RandomCluster(seed, false).xml();
     }
 
     /** Returns a healthy cluster. */
-    static String calm(long seed) {
+    static String healthy(long seed) {
         return new RandomCluster(seed, true).xml();
     }
 
@@ -64,7 +64,7 @@ final class RandomCluster {
         }
         configuration.resources().forEach(this::makeHistory);
         StringBuilder xml = new StringBuilder();
-        boolean quorum = calm || chance(85);
+        boolean quorum = healthy || chance(85);
         xml.append("<cib crm_feature_set=\"3.16.1\" validate-with=\"pacemaker-3.9\" epoch=\"1\"");
         xml.append(" num_updates=\"1\" admin_epoch=\"0\" have-quorum=\"").append(quorum ? 1 : 0);
         xml.append("\" dc-uuid=\"1\">").append(configuration.xml()).append("<status>");
@@ -105,11 +105,11 @@ final class RandomCluster {
     }
 
     /** Generates the history of a resource: where it runs, ran or was probed. */
-    private void makeHistory(Made made) {
+    private void makeHistory(GeneratedResource resource) {
         int count = configuration.nodes().size();
-        boolean single = made.sort() == Sort.PRIMITIVE || made.sort() == Sort.GROUP;
-        int left = chance(25) ? 0 : made.instances();
-        int twice = !calm && single && chance(3) ? 1 : 0;
+        boolean single = resource.kind() == Kind.PRIMITIVE || resource.kind() == Kind.GROUP;
+        int left = chance(25) ? 0 : resource.instances();
+        int twice = !healthy && single && chance(3) ? 1 : 0;
         int offset = random.nextInt(count);
         boolean promoted = false;
         for (int i = 0; i < count; i++) {
@@ -119,16 +119,16 @@ final class RandomCluster {
             }
             boolean active = left + twice > 0 && chance(80);
             left -= active ? 1 : 0;
-            boolean promote = active && made.sort() == Sort.PROMOTABLE && !promoted && chance(60);
+            boolean promote = active && resource.kind() == Kind.PROMOTABLE && !promoted && chance(60);
             promoted |= promote;
             int running = active ? chance(85) ? 99 : random.nextInt(5) : 0;
-            for (int m = 0; m < made.members().size(); m++) {
-                entry(made, made.members().get(m), node, m < running, promote);
+            for (int m = 0; m < resource.members().size(); m++) {
+                entry(resource, resource.members().get(m), node, m < running, promote);
             }
         }
     }
 
-    private void entry(Made made, String id, int node, boolean active, boolean promoted) {
+    private void entry(GeneratedResource resource, String id, int node, boolean active, boolean promoted) {
         boolean fenceDevice = id.equals("Fence");
         if (!active && chance(20)) {
             return;
@@ -138,14 +138,14 @@ final class RandomCluster {
         xml.append(
                 fenceDevice ? "stonith\" type=\"fence_x" : "ocf\" provider=\"pacemaker\" type=\"");
         if (!fenceDevice) {
-            xml.append(made.sort() == Sort.PROMOTABLE ? "Stateful" : "Dummy");
+            xml.append(resource.kind() == Kind.PROMOTABLE ? "Stateful" : "Dummy");
         }
         xml.append("\">");
         if (!active) {
             operation(xml, id, "last_0", chance(50) ? "monitor:7" : "stop:0", 0);
         } else if (promoted) {
             operation(xml, id, "last_0", "promote:0", 0);
-        } else if (!calm && chance(2)) {
+        } else if (!healthy && chance(2)) {
             pending(xml, id, chance(50) ? "stop" : "start");
         } else {
             operation(xml, id, "last_0", chance(15) ? "monitor:0" : "start:0", 0);
@@ -153,18 +153,18 @@ final class RandomCluster {
         if (active && !promoted && chance(60)) {
             operation(xml, id, "monitor_10000", "monitor:0", 10_000);
         }
-        if (made.sort() == Sort.PROMOTABLE && active && chance(80)) {
+        if (resource.kind() == Kind.PROMOTABLE && active && chance(80)) {
             attribute(node, "master-" + id, Integer.toString(1 + random.nextInt(3) * 5));
         }
-        if (!calm && chance(8)) {
-            mishap(xml, id, node, active);
+        if (!healthy && chance(8)) {
+            addFailure(xml, id, node, active);
         }
         xml.append("</lrm_resource>");
     }
 
-    private void mishap(StringBuilder xml, String id, int node, boolean active) {
-        int dice = random.nextInt(100);
-        String task = active ? dice < 80 ? "monitor" : "stop" : "start";
+    private void addFailure(StringBuilder xml, String id, int node, boolean active) {
+        int roll = random.nextInt(100);
+        String task = active ? roll < 80 ? "monitor" : "stop" : "start";
         long interval = task.equals("monitor") ? 10_000 : 0;
         operation(xml, id, "last_failure_0", task + (chance(50) ? ":1" : ":7"), interval);
         String suffix = id + '#' + task + '_' + interval;

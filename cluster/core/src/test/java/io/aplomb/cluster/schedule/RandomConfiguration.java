@@ -8,9 +8,9 @@ import java.util.Random;
 final class RandomConfiguration {
 
     /** The facts about a resource that are needed to generate its history. */
-    record Made(String id, Sort sort, List<String> members, int instances) {}
+    record GeneratedResource(String id, Kind kind, List<String> members, int instances) {}
 
-    enum Sort {
+    enum Kind {
         PRIMITIVE,
         GROUP,
         CLONE,
@@ -31,18 +31,18 @@ final class RandomConfiguration {
     private static final int RESOURCES = 25;
 
     private final Random random;
-    private final boolean calm;
+    private final boolean healthy;
     private final List<Health> nodes = new ArrayList<>();
-    private final List<Made> resources = new ArrayList<>();
+    private final List<GeneratedResource> resources = new ArrayList<>();
     private final StringBuilder xml = new StringBuilder();
     private int primitives;
     private int constraints;
     private boolean fencing;
 
     /** Generates a configuration. A healthy cluster has no lost nodes, failures or manual overrides. */
-    RandomConfiguration(Random random, boolean calm) {
+    RandomConfiguration(Random random, boolean healthy) {
         this.random = random;
-        this.calm = calm;
+        this.healthy = healthy;
         makeNodes();
         makeResources();
     }
@@ -51,7 +51,7 @@ final class RandomConfiguration {
         return nodes;
     }
 
-    List<Made> resources() {
+    List<GeneratedResource> resources() {
         return resources;
     }
 
@@ -70,18 +70,18 @@ final class RandomConfiguration {
     private void makeNodes() {
         int count = 2 + random.nextInt(7);
         for (int i = 0; i < count; i++) {
-            int dice = random.nextInt(100);
+            int roll = random.nextInt(100);
             nodes.add(
-                    dice < 60 || i == 0
+                    roll < 60 || i == 0
                             ? Health.ONLINE
-                            : calm
-                                    ? dice < 80 ? Health.STANDBY : Health.ONLINE
+                            : healthy
+                                    ? roll < 80 ? Health.STANDBY : Health.ONLINE
                                     : Health.values()[random.nextInt(Health.values().length)]);
         }
         xml.append("<configuration><crm_config><cluster_property_set id=\"o\">");
         fencing = chance(65);
         option("stonith-enabled", Boolean.toString(fencing));
-        if (!calm) {
+        if (!healthy) {
             option("no-quorum-policy", any(List.of("stop", "stop", "freeze", "ignore")));
             option("symmetric-cluster", chance(92) ? "true" : "false");
             option("startup-fencing", chance(80) ? "true" : "false");
@@ -115,23 +115,23 @@ final class RandomConfiguration {
     private void makeResources() {
         int wanted = 1 + random.nextInt(chance(20) ? RESOURCES : 6);
         xml.append("<resources>");
-        if (fencing && (calm || chance(85))) {
+        if (fencing && (healthy || chance(85))) {
             xml.append("<primitive id=\"Fence\" class=\"stonith\" type=\"fence_x\">");
             operations("Fence", false);
             xml.append("</primitive>");
-            resources.add(new Made("Fence", Sort.PRIMITIVE, List.of("Fence"), 1));
+            resources.add(new GeneratedResource("Fence", Kind.PRIMITIVE, List.of("Fence"), 1));
         }
         while (primitives < wanted) {
-            int dice = random.nextInt(100);
-            if (dice < 50) {
+            int roll = random.nextInt(100);
+            if (roll < 50) {
                 List<String> one = new ArrayList<>();
                 primitive(one, false, true);
-                resources.add(new Made(one.getFirst(), Sort.PRIMITIVE, one, 1));
-            } else if (dice < 70) {
+                resources.add(new GeneratedResource(one.getFirst(), Kind.PRIMITIVE, one, 1));
+            } else if (roll < 70) {
                 String id = "g" + resources.size();
-                resources.add(new Made(id, Sort.GROUP, group(id), 1));
+                resources.add(new GeneratedResource(id, Kind.GROUP, group(id), 1));
             } else {
-                clone("c" + resources.size(), dice);
+                clone("c" + resources.size(), roll);
             }
         }
         xml.append("</resources><constraints>");
@@ -160,7 +160,7 @@ final class RandomConfiguration {
         metaIf(15, id, "priority", any(List.of("1", "10")));
         metaIf(10, id, "migration-threshold", any(List.of("1", "3")));
         metaIf(15, id, "allow-migrate", "true");
-        if (!calm) {
+        if (!healthy) {
             metaIf(8, id, "target-role", "Stopped");
             metaIf(6, id, "is-managed", "false");
             metaIf(8, id, "requires", any(List.of("nothing", "quorum", "fencing")));
@@ -183,7 +183,7 @@ final class RandomConfiguration {
         if (promotable) {
             operation(id, "monitor", "11s", "Promoted");
         }
-        if (!calm && chance(8)) {
+        if (!healthy && chance(8)) {
             operation(id, "stop", "0", "\" on-fail=\"block");
         }
         xml.append("</operations>");
@@ -208,8 +208,8 @@ final class RandomConfiguration {
         return members;
     }
 
-    private void clone(String id, int dice) {
-        Sort sort = dice < 82 ? Sort.CLONE : dice < 88 ? Sort.CLONED_GROUP : Sort.PROMOTABLE;
+    private void clone(String id, int roll) {
+        Kind kind = roll < 82 ? Kind.CLONE : roll < 88 ? Kind.CLONED_GROUP : Kind.PROMOTABLE;
         int max = chance(50) ? nodes.size() : 1 + random.nextInt(nodes.size());
         xml.append("<clone id=\"").append(id).append("\"><meta_attributes id=\"").append(id);
         xml.append("-meta\">");
@@ -217,30 +217,30 @@ final class RandomConfiguration {
         metaIf(50, id, "interleave", "true");
         metaIf(25, id, "ordered", "true");
         metaIf(20, id, "notify", "true");
-        if (sort == Sort.PROMOTABLE) {
+        if (kind == Kind.PROMOTABLE) {
             pair(id + "-promotable", "promotable", "true");
             metaIf(30, id, "promoted-max", "2");
         }
-        if (!calm) {
+        if (!healthy) {
             metaIf(5, id, "target-role", any(List.of("Stopped", "Started")));
             metaIf(4, id, "is-managed", "false");
         }
         xml.append("</meta_attributes>");
         List<String> members = new ArrayList<>();
-        if (sort == Sort.CLONED_GROUP) {
+        if (kind == Kind.CLONED_GROUP) {
             members = group(id + "-group");
         } else {
-            primitive(members, sort == Sort.PROMOTABLE, false);
+            primitive(members, kind == Kind.PROMOTABLE, false);
         }
         xml.append("</clone>");
-        resources.add(new Made(id, sort, members, max));
+        resources.add(new GeneratedResource(id, kind, members, max));
     }
 
     /** Adds a constraint. Dependencies point only to earlier resources, which avoids cycles. */
     private void constraint() {
         String id = "x" + constraints++;
-        int dice = random.nextInt(100);
-        if (dice < 40 || resources.size() < 2) {
+        int roll = random.nextInt(100);
+        if (roll < 40 || resources.size() < 2) {
             xml.append("<rsc_location id=\"").append(id).append("\" rsc=\"");
             xml.append(any(resources).id()).append("\" node=\"n");
             xml.append(random.nextInt(nodes.size())).append("\" score=\"");
@@ -251,7 +251,7 @@ final class RandomConfiguration {
         int later = 1 + random.nextInt(resources.size() - 1);
         String first = resources.get(random.nextInt(later)).id();
         String then = resources.get(later).id();
-        if (dice < 70) {
+        if (roll < 70) {
             xml.append("<rsc_colocation id=\"").append(id).append("\" rsc=\"").append(then);
             xml.append("\" with-rsc=\"").append(first).append("\" score=\"");
             xml.append(any(List.of("INFINITY", "INFINITY", "100", "-100", "-INFINITY")));

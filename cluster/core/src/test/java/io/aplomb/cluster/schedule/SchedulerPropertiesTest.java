@@ -20,7 +20,7 @@ class SchedulerPropertiesTest {
 
     /** A cluster, the decision for it, and the simulated outcome. */
     private record Trial(
-            Cluster before, Decision decision, Way way, Decision.Outcome outcome, Cluster after) {
+            Cluster before, Decision decision, GraphDependencies way, Decision.Outcome outcome, Cluster after) {
 
         Cluster decided() {
             return decision.cluster();
@@ -29,7 +29,7 @@ class SchedulerPropertiesTest {
 
     /** Checks one trial and returns the violation, or null if there is none. */
     private interface Property {
-        @Nullable String fault(Trial trial);
+        @Nullable String violation(Trial trial);
     }
 
     private static final Map<String, Property> PROPERTIES =
@@ -44,19 +44,19 @@ class SchedulerPropertiesTest {
                     "nodes", SchedulerPropertiesTest::impossible);
 
     /** The first counterexample for each property. */
-    private static final Map<String, String> FAULTS = new HashMap<>();
+    private static final Map<String, String> VIOLATIONS = new HashMap<>();
 
     @BeforeAll
     static void tryAll() {
         for (long seed = 0; seed < CLUSTERS; seed++) {
-            String xml = RandomCluster.troubled(seed);
+            String xml = RandomCluster.withFailures(seed);
             try {
                 Trial trial = trial(xml);
                 for (Map.Entry<String, Property> property : PROPERTIES.entrySet()) {
-                    String fault = property.getValue().fault(trial);
-                    if (fault != null) {
-                        FAULTS.putIfAbsent(
-                                property.getKey(), fault + "\nseed " + seed + '\n' + xml);
+                    String violation = property.getValue().violation(trial);
+                    if (violation != null) {
+                        VIOLATIONS.putIfAbsent(
+                                property.getKey(), violation + "\nseed " + seed + '\n' + xml);
                     }
                 }
             } catch (RuntimeException e) {
@@ -67,7 +67,7 @@ class SchedulerPropertiesTest {
 
     private static void holds(String property) {
         assertThat(PROPERTIES).containsKey(property);
-        assertThat(FAULTS).doesNotContainKey(property);
+        assertThat(VIOLATIONS).doesNotContainKey(property);
     }
 
     private static Trial trial(String xml) {
@@ -77,7 +77,7 @@ class SchedulerPropertiesTest {
         return new Trial(
                 ConfigurationReader.read(cib, RandomCluster.NOW),
                 decision,
-                new Way(decision),
+                new GraphDependencies(decision),
                 outcome,
                 ConfigurationReader.read(outcome.cib(), RandomCluster.NOW));
     }
@@ -209,17 +209,17 @@ class SchedulerPropertiesTest {
             for (int i = 1; i < group.members.size(); i++) {
                 Primitive first = group.members.get(i - 1);
                 Primitive then = group.members.get(i);
-                String fault = disorder(trial.way(), first, then, Task.START);
-                fault = fault == null ? disorder(trial.way(), then, first, Task.STOP) : fault;
-                if (fault != null) {
-                    return fault;
+                String violation = disorder(trial.way(), first, then, Task.START);
+                violation = violation == null ? disorder(trial.way(), then, first, Task.STOP) : violation;
+                if (violation != null) {
+                    return violation;
                 }
             }
         }
         return null;
     }
 
-    private static @Nullable String disorder(Way way, Resource first, Resource then, String task) {
+    private static @Nullable String disorder(GraphDependencies way, Resource first, Resource then, String task) {
         boolean migrates =
                 !way.steps(first, Task.MIGRATE_TO).isEmpty()
                         || !way.steps(then, Task.MIGRATE_TO).isEmpty();
@@ -252,10 +252,10 @@ class SchedulerPropertiesTest {
             if (!(first instanceof Primitive) || !(then instanceof Primitive)) {
                 continue;
             }
-            String fault = disorder(trial.way(), first, then, Task.START);
-            fault = fault == null ? disorder(trial.way(), then, first, Task.STOP) : fault;
-            if (fault != null) {
-                return order.id() + ": " + fault;
+            String violation = disorder(trial.way(), first, then, Task.START);
+            violation = violation == null ? disorder(trial.way(), then, first, Task.STOP) : violation;
+            if (violation != null) {
+                return order.id() + ": " + violation;
             }
             if (mandatory && started(trial, then) && !runsAfterwards(trial, first)) {
                 return order.id() + ": " + then + " starts without " + first;
@@ -293,8 +293,8 @@ class SchedulerPropertiesTest {
             if (!started(trial, dependent) || Math.abs(score) < Scores.INFINITY) {
                 continue;
             }
-            Set<String> there = places(trial, dependent);
-            Set<String> other = places(trial, primary);
+            Set<String> there = locations(trial, dependent);
+            Set<String> other = locations(trial, primary);
             if (score > 0 && !other.containsAll(there)) {
                 return colocation.id() + ": " + there + " is not where " + other;
             }
@@ -305,7 +305,7 @@ class SchedulerPropertiesTest {
         return null;
     }
 
-    private static Set<String> places(Trial trial, Resource resource) {
+    private static Set<String> locations(Trial trial, Resource resource) {
         Set<String> names = new HashSet<>();
         Resource after = trial.after().find(resource.id);
         if (after != null) {

@@ -11,7 +11,7 @@ class InjectionTest {
     private static final Element STATE =
             States.state(2, "", States.dummy("vip") + States.dummy("web_a"), "vip@n1");
 
-    private static Injection.Injected apply(Change... changes) {
+    private static Injection.Injected apply(InjectedChange... changes) {
         return Injection.apply(STATE, List.of(changes), States.NOW.toEpochSecond());
     }
 
@@ -23,8 +23,8 @@ class InjectionTest {
     }
 
     @Test
-    void nodeDown_forgetsWhatWasKnownOfIt() {
-        var injected = apply(new Change(Change.What.NODE_DOWN, "n1"));
+    void nodeDown_clearsNodeStatus() {
+        var injected = apply(new InjectedChange(InjectedChange.Kind.NODE_DOWN, "n1"));
         Element state = node(injected.cib(), "n1");
         assertThat(state.attribute("in_ccm")).isEqualTo("false");
         assertThat(state.attribute("expected")).isEqualTo("down");
@@ -33,16 +33,16 @@ class InjectionTest {
     }
 
     @Test
-    void nodeFail_keepsWhatRanThere() {
-        Element state = node(apply(new Change(Change.What.NODE_FAIL, "n1")).cib(), "n1");
+    void nodeFail_keepsHistory() {
+        Element state = node(apply(new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n1")).cib(), "n1");
         assertThat(state.attribute("in_ccm")).isEqualTo("false");
         assertThat(state.attribute("expected")).isEqualTo("member");
         assertThat(state.child("lrm")).isPresent();
     }
 
     @Test
-    void nodeUp_ofOneNobodyKnows_addsIt() {
-        Element cib = apply(new Change(Change.What.NODE_UP, "n9")).cib();
+    void nodeUp_ofUnknownNode_addsIt() {
+        Element cib = apply(new InjectedChange(InjectedChange.Kind.NODE_UP, "n9")).cib();
         assertThat(node(cib, "n9").attribute("crmd")).isEqualTo("online");
         assertThat(cib.childOrEmpty("configuration").childOrEmpty("nodes").children("node"))
                 .extracting(node -> node.attribute("uname"))
@@ -53,10 +53,10 @@ class InjectionTest {
     void changes_areMadeInTheOrderOfTheirKinds() {
         var injected =
                 apply(
-                        new Change(Change.What.TICKET_GRANT, "t"),
-                        new Change(Change.What.NODE_FAIL, "n2"),
-                        new Change(Change.What.NODE_DOWN, "n1"),
-                        new Change(Change.What.QUORUM, "0"));
+                        new InjectedChange(InjectedChange.Kind.TICKET_GRANT, "t"),
+                        new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n2"),
+                        new InjectedChange(InjectedChange.Kind.NODE_DOWN, "n1"),
+                        new InjectedChange(InjectedChange.Kind.QUORUM, "0"));
         assertThat(injected.lines())
                 .containsExactly(
                         "Setting quorum: 0",
@@ -70,8 +70,8 @@ class InjectionTest {
     void tickets_keepTheirOtherAttributes() {
         Element cib =
                 apply(
-                                new Change(Change.What.TICKET_GRANT, "t"),
-                                new Change(Change.What.TICKET_STANDBY, "t"))
+                                new InjectedChange(InjectedChange.Kind.TICKET_GRANT, "t"),
+                                new InjectedChange(InjectedChange.Kind.TICKET_STANDBY, "t"))
                         .cib();
         List<Element> tickets =
                 cib.childOrEmpty("status").childOrEmpty("tickets").children("ticket_state");
@@ -82,9 +82,9 @@ class InjectionTest {
     }
 
     @Test
-    void failedMonitor_countsAndIsRemembered() {
+    void failedMonitor_isCountedAndRecorded() {
         String result = "vip_monitor_10000@n1=7";
-        var change = new Change(Change.What.OPERATION, result);
+        var change = new InjectedChange(InjectedChange.Kind.OPERATION, result);
         var once = apply(change);
         assertThat(once.lines())
                 .containsExactly(
@@ -113,18 +113,18 @@ class InjectionTest {
 
     @Test
     void probeThatFindsNothing_isNoFailure() {
-        var injected = apply(new Change(Change.What.OPERATION, "vip_monitor_0@n2=7"));
+        var injected = apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vip_monitor_0@n2=7"));
         assertThat(injected.lines()).hasSize(1);
         assertThat(node(injected.cib(), "n2").child("transient_attributes")).isEmpty();
     }
 
     @Test
-    void namesThatNothingHas_areRefusedWithANearOne() {
-        assertThat(apply(new Change(Change.What.NODE_DOWN, "m1")).problems())
+    void unknownNames_areRejectedWithSuggestion() {
+        assertThat(apply(new InjectedChange(InjectedChange.Kind.NODE_DOWN, "m1")).problems())
                 .containsExactly("no node is named 'm1'; did you mean 'n1'?");
-        assertThat(apply(new Change(Change.What.OPERATION, "vop_stop_0@n1=1")).problems())
+        assertThat(apply(new InjectedChange(InjectedChange.Kind.OPERATION, "vop_stop_0@n1=1")).problems())
                 .containsExactly("no resource is named 'vop'; did you mean 'vip'?");
-        assertThat(apply(new Change(Change.What.OPERATION, "nonsense")).problems())
+        assertThat(apply(new InjectedChange(InjectedChange.Kind.OPERATION, "nonsense")).problems())
                 .hasSize(1)
                 .first()
                 .asString()
@@ -133,11 +133,11 @@ class InjectionTest {
 
     @Test
     void results_areReadFromTheEnd() {
-        assertThat(OperationResult.parse("web_a_migrate_to_0@n_1=1"))
-                .contains(new OperationResult("web_a", "migrate_to", 0, "n_1", 1));
-        assertThat(OperationResult.parse("web_a_monitor_10000@n1=7"))
-                .contains(new OperationResult("web_a", "monitor", 10_000, "n1", 7));
-        assertThat(OperationResult.parse("web_a_monitor@n1=7")).isEmpty();
-        assertThat(OperationResult.parse("web_a_monitor_0@n1=x")).isEmpty();
+        assertThat(InjectedResult.parse("web_a_migrate_to_0@n_1=1"))
+                .contains(new InjectedResult("web_a", "migrate_to", 0, "n_1", 1));
+        assertThat(InjectedResult.parse("web_a_monitor_10000@n1=7"))
+                .contains(new InjectedResult("web_a", "monitor", 10_000, "n1", 7));
+        assertThat(InjectedResult.parse("web_a_monitor@n1=7")).isEmpty();
+        assertThat(InjectedResult.parse("web_a_monitor_0@n1=x")).isEmpty();
     }
 }

@@ -55,7 +55,7 @@ class LossPlanTest {
     }
 
     @Test
-    void withoutFencing_whatMovesMayRunTwice() {
+    void withoutFencing_movedResourcesMayRunTwice() {
         Element state =
                 States.state(
                         3,
@@ -106,7 +106,7 @@ class LossPlanTest {
     }
 
     @Test
-    void needsBeyondCapacity_areAnOverload() {
+    void utilizationAboveCapacity_isOverload() {
         String needy =
                 """
                 <primitive id='%s' class='ocf' provider='heartbeat' type='Dummy'>

@@ -27,13 +27,13 @@ class PacemakerCorpusTest {
 
     @Test
     void decisions_ofTheCorpus_areThoseOfPacemaker() throws IOException {
-        Path folder = corpus();
-        assumeTrue(Files.exists(folder), "no " + folder + " here");
+        Path directory = corpus();
+        assumeTrue(Files.exists(directory), "no " + directory + " here");
         List<String> different = new ArrayList<>();
         int exact = 0;
-        for (Path file : states(folder)) {
+        for (Path file : states(directory)) {
             String name = file.getFileName().toString().replace(".xml", "");
-            Path expected = folder.resolve("summary/" + name + ".summary");
+            Path expected = directory.resolve("summary/" + name + ".summary");
             if (report(file).equals(Files.readString(expected))) {
                 exact++;
             } else {
@@ -52,8 +52,8 @@ class PacemakerCorpusTest {
         return here.resolveSibling("shared/golden/pacemaker");
     }
 
-    private static List<Path> states(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve("xml"))) {
+    private static List<Path> states(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("xml"))) {
             return files.sorted().toList();
         }
     }
@@ -70,9 +70,9 @@ class PacemakerCorpusTest {
                         OffsetDateTime.ofInstant(now, ZoneOffset.UTC),
                         date == null ? WhatIf.Time.Origin.CLOCK : WhatIf.Time.Origin.STATE,
                         Optional.empty());
-        return WhatIf.ask(
+        return WhatIf.run(
                         cib,
-                        new WhatIf.Question(
+                        new WhatIf.Request(
                                 time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false))
                 .text();
     }

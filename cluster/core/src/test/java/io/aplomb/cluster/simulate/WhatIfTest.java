@@ -12,23 +12,23 @@ class WhatIfTest {
     private static final WhatIf.Time TIME =
             new WhatIf.Time(States.NOW, WhatIf.Time.Origin.STATE, Optional.empty());
 
-    private static WhatIf.Answer ask(
-            WhatIf.Depth depth, List<Change> changes, List<String> failing, boolean scores) {
+    private static WhatIf.Result simulate(
+            WhatIf.Depth depth, List<InjectedChange> changes, List<String> failing, boolean scores) {
         Element state =
                 States.state(
                         2, "", States.fenceDevice() + States.dummy("vip"), "fence@n2", "vip@n1");
-        return WhatIf.ask(state, new WhatIf.Question(TIME, depth, changes, failing, scores, false));
+        return WhatIf.run(state, new WhatIf.Request(TIME, depth, changes, failing, scores, false));
     }
 
     @Test
-    void lostNode_isToldFromStatusToStatus() {
-        var answer =
-                ask(
+    void lostNode_printsAllSections() {
+        var result =
+                simulate(
                         WhatIf.Depth.SIMULATE,
-                        List.of(new Change(Change.What.NODE_FAIL, "n1")),
+                        List.of(new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n1")),
                         List.of(),
                         false);
-        assertThat(answer.text())
+        assertThat(result.text())
                 .isEqualTo(
                         """
                         Using the original execution date of: 2023-11-14 22:13:20Z
@@ -71,32 +71,32 @@ class WhatIfTest {
 
     @Test
     void statusOnly_decidesNothing() {
-        var answer = ask(WhatIf.Depth.STATUS, List.of(), List.of(), false);
-        assertThat(answer.decision()).isEmpty();
-        assertThat(answer.text()).doesNotContain("Transition Summary");
+        var result = simulate(WhatIf.Depth.STATUS, List.of(), List.of(), false);
+        assertThat(result.decision()).isEmpty();
+        assertThat(result.text()).doesNotContain("Transition Summary");
     }
 
     @Test
     void failingStep_endsTheTransition() {
-        var answer =
-                ask(
+        var result =
+                simulate(
                         WhatIf.Depth.SIMULATE,
-                        List.of(new Change(Change.What.NODE_DOWN, "n1")),
+                        List.of(new InjectedChange(InjectedChange.Kind.NODE_DOWN, "n1")),
                         List.of("vip_start_0@n2=5"),
                         false);
-        assertThat(answer.text())
+        assertThat(result.text())
                 .contains("failed with rc=5", "fail-count-vip#start_0=value++ into /node_state '2'")
                 .doesNotContain("terminated");
     }
 
     @Test
     void scores_areShownPlainOrFancy() {
-        var answer = ask(WhatIf.Depth.DECIDE, List.of(), List.of(), true);
-        assertThat(answer.text())
+        var result = simulate(WhatIf.Depth.DECIDE, List.of(), List.of(), true);
+        assertThat(result.text())
                 .contains(
                         "\nAllocation Scores:\n"
                                 + "  * pcmk__primitive_assign: fence allocation score on n1: 0\n");
-        assertThat(PlainText.of(answer.text()))
+        assertThat(PlainText.of(result.text()))
                 .startsWith(
                         """
                         Using the original execution date of: 2023-11-14 22:13:20Z
@@ -112,13 +112,13 @@ class WhatIfTest {
 
     @Test
     void graph_namesStepsAndWhatTheyWaitFor() {
-        var answer =
-                ask(
+        var result =
+                simulate(
                         WhatIf.Depth.DECIDE,
-                        List.of(new Change(Change.What.NODE_FAIL, "n1")),
+                        List.of(new InjectedChange(InjectedChange.Kind.NODE_FAIL, "n1")),
                         List.of(),
                         false);
-        Element graph = answer.decision().orElseThrow().graphXml();
+        Element graph = result.decision().orElseThrow().graphXml();
         assertThat(graph.attribute("transition_id")).isEqualTo("0");
         List<Element> starts =
                 graph.children("synapse").stream()
@@ -136,7 +136,7 @@ class WhatIfTest {
         assertThat(starts.getFirst().childOrEmpty("inputs").children("trigger"))
                 .extracting(trigger -> trigger.children().getFirst().name())
                 .contains("crm_event");
-        assertThat(answer.decision().orElseThrow().graphDot(false))
+        assertThat(result.decision().orElseThrow().graphDot(false))
                 .contains("\"stonith 'reboot' n1\" -> \"vip_start_0 n2\" [ style = bold]");
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.cluster.watchdog.Hold;
+import io.aplomb.cluster.watchdog.LeasedResource;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Link;
@@ -18,14 +18,14 @@ final class AddressAgent implements Agent {
     /** IFA_PROTO value that marks an address as owned by the cluster. The kernel assigns it no meaning. */
     static final int PROTOCOL = 0xbb;
 
-    private final NeighbourNews news;
+    private final GratuitousArpSender arpSender;
 
-    AddressAgent(NeighbourNews news) {
-        this.news = news;
+    AddressAgent(GratuitousArpSender arpSender) {
+        this.arpSender = arpSender;
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption) {
+    public AgentResult perform(AgentCall call, Interruption interruption) {
         try (Network network = Network.open()) {
             return switch (call.operation()) {
                 case "start" -> start(network, AddressParameters.of(call));
@@ -33,54 +33,54 @@ final class AddressAgent implements Agent {
                 case "monitor", "status" -> monitor(network, AddressParameters.of(call));
                 case "validate-all" -> {
                     var _ = AddressParameters.of(call);
-                    yield AgentAnswer.of(Ocf.SUCCESS);
+                    yield AgentResult.of(Ocf.SUCCESS);
                 }
-                default -> AgentAnswer.of(Ocf.UNIMPLEMENTED);
+                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
             };
-        } catch (AddressParameters.Refused refused) {
-            return AgentAnswer.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
+        } catch (AddressParameters.InvalidParameterException refused) {
+            return AgentResult.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
         } catch (SystemCallException refused) {
             int rc =
                     refused.errno() == SystemCallException.EPERM
                             ? Ocf.INSUFFICIENT_PRIVILEGES
                             : Ocf.GENERIC_ERROR;
-            return AgentAnswer.of(rc, String.valueOf(refused.getMessage()));
+            return AgentResult.of(rc, String.valueOf(refused.getMessage()));
         }
     }
 
-    private AgentAnswer start(Network network, AddressParameters wanted)
-            throws SystemCallException, AddressParameters.Refused {
+    private AgentResult start(Network network, AddressParameters wanted)
+            throws SystemCallException, AddressParameters.InvalidParameterException {
         List<InterfaceAddress> all = network.addresses();
         List<Link> links = network.links();
         Link link = wanted.link(links, all);
         if (!link.up()) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, "interface " + link.name() + " is down");
+            return AgentResult.of(Ocf.GENERIC_ERROR, "interface " + link.name() + " is down");
         }
-        for (InterfaceAddress there : all) {
-            if (there.address().ip().equals(wanted.ip()) && there.linkIndex() != link.index()) {
-                return AgentAnswer.of(
+        for (InterfaceAddress existing : all) {
+            if (existing.address().ip().equals(wanted.ip()) && existing.linkIndex() != link.index()) {
+                return AgentResult.of(
                         Ocf.GENERIC_ERROR,
-                        wanted.ip() + " is already on " + name(links, there.linkIndex()));
+                        wanted.ip() + " is already on " + name(links, existing.linkIndex()));
             }
         }
-        if (all.stream().noneMatch(there -> isOn(there, wanted, link))) {
+        if (all.stream().noneMatch(existing -> isOn(existing, wanted, link))) {
             HostAddress address = new HostAddress(wanted.ip(), wanted.prefixBits(link, all));
             network.setAddress(
                     new InterfaceAddress(link.index(), address, PROTOCOL),
                     wanted.options(address, link),
                     0);
         }
-        news.announce(
+        arpSender.announce(
                 wanted.ip(),
                 link,
                 wanted.announcements(),
                 wanted.announceIntervalMs(),
-                wanted.announceForEver());
-        return AgentAnswer.of(Ocf.SUCCESS);
+                wanted.announceForever());
+        return AgentResult.of(Ocf.SUCCESS);
     }
 
-    private static boolean isOn(InterfaceAddress there, AddressParameters wanted, Link link) {
-        return there.linkIndex() == link.index() && there.address().ip().equals(wanted.ip());
+    private static boolean isOn(InterfaceAddress existing, AddressParameters wanted, Link link) {
+        return existing.linkIndex() == link.index() && existing.address().ip().equals(wanted.ip());
     }
 
     private static String name(List<Link> links, int index) {
@@ -92,43 +92,43 @@ final class AddressAgent implements Agent {
     }
 
     /** Removes the address. A resource without a valid address was never started, so its stop succeeds. */
-    private AgentAnswer stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
+    private AgentResult stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
         if (ip == null) {
-            return AgentAnswer.of(Ocf.SUCCESS);
+            return AgentResult.of(Ocf.SUCCESS);
         }
-        news.silence(ip);
-        for (InterfaceAddress there : network.addresses()) {
-            if (there.address().ip().equals(ip)) {
-                network.removeAddress(there);
+        arpSender.cancelAnnouncements(ip);
+        for (InterfaceAddress existing : network.addresses()) {
+            if (existing.address().ip().equals(ip)) {
+                network.removeAddress(existing);
             }
         }
-        return AgentAnswer.of(Ocf.SUCCESS);
+        return AgentResult.of(Ocf.SUCCESS);
     }
 
-    private static AgentAnswer monitor(Network network, AddressParameters wanted)
+    private static AgentResult monitor(Network network, AddressParameters wanted)
             throws SystemCallException {
-        Optional<InterfaceAddress> there =
+        Optional<InterfaceAddress> existing =
                 network.addresses().stream()
                         .filter(address -> address.address().ip().equals(wanted.ip()))
                         .findFirst();
-        if (there.isEmpty()) {
-            return AgentAnswer.of(Ocf.NOT_RUNNING);
+        if (existing.isEmpty()) {
+            return AgentResult.of(Ocf.NOT_RUNNING);
         }
         List<Link> links = network.links();
         Optional<Link> link =
-                links.stream().filter(one -> one.index() == there.get().linkIndex()).findFirst();
+                links.stream().filter(one -> one.index() == existing.get().linkIndex()).findFirst();
         if (link.isPresent() && !link.get().up()) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, "interface " + link.get().name() + " is down");
+            return AgentResult.of(Ocf.GENERIC_ERROR, "interface " + link.get().name() + " is down");
         }
-        return AgentAnswer.of(Ocf.SUCCESS);
+        return AgentResult.of(Ocf.SUCCESS);
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         IpAddress ip = IpAddress.parse(call.parameter("ip", ""));
         return ip == null
                 ? Optional.empty()
-                : Optional.of(new Relief(List.of(new Hold.Address(ip, "")), List.of(), List.of()));
+                : Optional.of(new EmergencyStopPlan(List.of(new LeasedResource.Address(ip, "")), List.of(), List.of()));
     }
 
     @Override

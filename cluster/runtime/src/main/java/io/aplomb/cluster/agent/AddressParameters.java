@@ -22,7 +22,7 @@ record AddressParameters(
         String label,
         int announcements,
         long announceIntervalMs,
-        boolean announceForEver,
+        boolean announceForever,
         boolean prefixRoute,
         long preferredS) {
 
@@ -30,28 +30,28 @@ record AddressParameters(
     private static final Set<String> TRUE = Set.of("yes", "true", "1", "on", "ja", "y");
 
     /** Unsupported boolean parameters, which are rejected if set to true. */
-    private static final List<String> SWITCHES_NOT_DONE =
+    private static final List<String> UNSUPPORTED_FLAGS =
             List.of("lvs_support", "lvs_ipv6_addrlabel", "unique_clone_address");
 
-    private static final List<String> VALUES_NOT_DONE = List.of("mac", "network_namespace");
+    private static final List<String> UNSUPPORTED_PARAMETERS = List.of("mac", "network_namespace");
 
     /** Thrown when the configuration is invalid or requires an unsupported feature. */
-    static final class Refused extends Exception {
+    static final class InvalidParameterException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Refused(String message) {
+        InvalidParameterException(String message) {
             super(message);
         }
     }
 
-    static AddressParameters of(AgentCall call) throws Refused {
+    static AddressParameters of(AgentCall call) throws InvalidParameterException {
         String text = call.parameter("ip", "");
         IpAddress ip = IpAddress.parse(text);
         if (ip == null) {
-            throw new Refused(
+            throw new InvalidParameterException(
                     text.isEmpty() ? "parameter ip is missing" : text + " is not an IP address");
         }
-        refuseWhatIsNotDone(call);
+        rejectUnsupported(call);
         String nic = call.parameter("nic", "");
         int alias = nic.indexOf(':'); // legacy alias syntax, such as eth0:1
         return new AddressParameters(
@@ -67,15 +67,15 @@ record AddressParameters(
                 preferred(call));
     }
 
-    private static void refuseWhatIsNotDone(AgentCall call) throws Refused {
-        for (String name : SWITCHES_NOT_DONE) {
+    private static void rejectUnsupported(AgentCall call) throws InvalidParameterException {
+        for (String name : UNSUPPORTED_FLAGS) {
             if (isTrue(call, name)) {
-                throw new Refused("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
+                throw new InvalidParameterException("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
-        for (String name : VALUES_NOT_DONE) {
+        for (String name : UNSUPPORTED_PARAMETERS) {
             if (call.parameter(name).isPresent()) {
-                throw new Refused("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
+                throw new InvalidParameterException("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
     }
@@ -84,54 +84,54 @@ record AddressParameters(
         return TRUE.contains(call.parameter(name, "").toLowerCase(Locale.ROOT));
     }
 
-    private static long number(AgentCall call, String name, long otherwise) throws Refused {
-        String text = call.parameter(name, Long.toString(otherwise));
+    private static long number(AgentCall call, String name, long defaultValue) throws InvalidParameterException {
+        String text = call.parameter(name, Long.toString(defaultValue));
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException none) {
-            throw new Refused(name + ": " + text + " is not a number");
+        } catch (NumberFormatException invalid) {
+            throw new InvalidParameterException(name + ": " + text + " is not a number");
         }
     }
 
-    private static long preferred(AgentCall call) throws Refused {
+    private static long preferred(AgentCall call) throws InvalidParameterException {
         String text = call.parameter("preferred_lft", "forever");
         return text.equals("forever") ? AddressOptions.FOREVER : number(call, "preferred_lft", 0);
     }
 
-    private static int netmask(AgentCall call, IpAddress ip) throws Refused {
+    private static int netmask(AgentCall call, IpAddress ip) throws InvalidParameterException {
         String text = call.parameter("cidr_netmask", "");
         if (text.isEmpty()) {
             return -1;
         }
         IpAddress dotted = text.indexOf('.') >= 0 ? IpAddress.parse(text) : null;
-        int bits = dotted != null ? ones(dotted) : (int) number(call, "cidr_netmask", -1);
+        int bits = dotted != null ? maskLength(dotted) : (int) number(call, "cidr_netmask", -1);
         if (bits < 0 || bits > ip.widthBits()) {
-            throw new Refused("cidr_netmask: " + text + " is not a valid netmask for " + ip);
+            throw new InvalidParameterException("cidr_netmask: " + text + " is not a valid netmask for " + ip);
         }
         return bits;
     }
 
-    private static int ones(IpAddress mask) {
+    private static int maskLength(IpAddress mask) {
         int bits = Integer.bitCount(mask.lowBits());
         return mask.lowBits() == (bits == 0 ? 0 : -1 << (Integer.SIZE - bits)) ? bits : -1;
     }
 
     /** Returns the interface to which the address should be assigned. */
-    Link link(List<Link> links, List<InterfaceAddress> addresses) throws Refused {
+    Link link(List<Link> links, List<InterfaceAddress> addresses) throws InvalidParameterException {
         if (!nic.isEmpty()) {
             return links.stream()
                     .filter(link -> link.name().equals(nic))
                     .findFirst()
-                    .orElseThrow(() -> new Refused("there is no interface " + nic));
+                    .orElseThrow(() -> new InvalidParameterException("there is no interface " + nic));
         }
-        InterfaceAddress near = network(addresses);
-        if (near == null) {
-            throw new Refused("no interface is on a network that contains " + ip + "; specify nic=");
+        InterfaceAddress matching = network(addresses);
+        if (matching == null) {
+            throw new InvalidParameterException("no interface is on a network that contains " + ip + "; specify nic=");
         }
         return links.stream()
-                .filter(link -> link.index() == near.linkIndex())
+                .filter(link -> link.index() == matching.linkIndex())
                 .findFirst()
-                .orElseThrow(() -> new Refused("interface " + near.linkIndex() + " no longer exists"));
+                .orElseThrow(() -> new InvalidParameterException("interface " + matching.linkIndex() + " no longer exists"));
     }
 
     /** Returns the other address with the most specific network that contains this address, or null. */
@@ -155,12 +155,12 @@ record AddressParameters(
         if (netmask >= 0) {
             return netmask;
         }
-        InterfaceAddress near =
+        InterfaceAddress matching =
                 network(
                         addresses.stream()
                                 .filter(other -> other.linkIndex() == link.index())
                                 .toList());
-        return near == null ? ip.widthBits() : near.address().prefixBits();
+        return matching == null ? ip.widthBits() : matching.address().prefixBits();
     }
 
     /** Returns the options with which to add the address. */
@@ -182,9 +182,9 @@ record AddressParameters(
         if (ip.v6() || broadcast.equals("-")) {
             return null;
         }
-        IpAddress said = IpAddress.parse(broadcast);
-        if (said != null) {
-            return said;
+        IpAddress configured = IpAddress.parse(broadcast);
+        if (configured != null) {
+            return configured;
         }
         int hostBits = ip.widthBits() - address.prefixBits();
         return hostBits < 2 ? null : IpAddress.v4(ip.lowBits() | (int) ((1L << hostBits) - 1));

@@ -7,10 +7,10 @@ import java.util.Set;
 interface Agent {
 
     /** Runs an operation and blocks until it finishes. @param interruption the handle through which the caller can abort the operation @throws InterruptedException if the operation was aborted */
-    AgentAnswer perform(AgentCall call, Interruption interruption) throws InterruptedException;
+    AgentResult perform(AgentCall call, Interruption interruption) throws InterruptedException;
 
     /** Returns how the watchdog can stop the resource, or empty if it has nothing that must not be active on two nodes at once. */
-    Optional<Relief> relief(AgentCall call);
+    Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call);
 
     /** Returns the IDs of the processes whose exit means that the running resource has failed. */
     Set<Integer> mainProcesses(AgentCall call);

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.controller.OperationOrder;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.schedule.Step;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,17 +21,17 @@ public record AgentCall(
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }
 
-    static AgentCall of(OperationOrder order) {
+    static AgentCall of(OperationRequest request) {
         return new AgentCall(
-                order.resource(),
-                order.agent(),
-                order.operation(),
-                order.timeoutMs() > 0 ? order.timeoutMs() : OperationSchedule.DEFAULT_TIMEOUT_MS,
-                order.parameters());
+                request.resource(),
+                request.agent(),
+                request.operation(),
+                request.timeoutMs() > 0 ? request.timeoutMs() : OperationSchedule.DEFAULT_TIMEOUT_MS,
+                request.parameters());
     }
 
     /** Returns a call of another operation on the same resource. */
-    AgentCall with(String other) {
+    AgentCall withOperation(String other) {
         return new AgentCall(resource, agent, other, timeoutMs, parameters);
     }
 
@@ -47,7 +47,7 @@ public record AgentCall(
     }
 
     /** Returns a parameter, or {@code defaultValue} if it is unset. */
-    String parameter(String name, String otherwise) {
-        return parameter(name).orElse(otherwise);
+    String parameter(String name, String defaultValue) {
+        return parameter(name).orElse(defaultValue);
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.linux.ChildProcess.Command;
-import io.aplomb.linux.ChildProcess.End;
+import io.aplomb.linux.ChildProcess.Termination;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -21,12 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class AgentLibrary {
 
     /** Timeout for a metadata query. An agent that takes longer is assumed to hang. */
-    private static final long LIMIT_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
 
     private static final int METADATA_BYTES = 1 << 20;
 
     /** Programs of the fence-agents package that are not agents. The list matches that of pcs. */
-    private static final Set<String> NO_FENCE_AGENTS =
+    private static final Set<String> NON_AGENT_PROGRAMS =
             Set.of(
                     "fence_ack_manual",
                     "fence_check",
@@ -43,11 +43,11 @@ public final class AgentLibrary {
 
     private static final String SERVICE = ".service";
 
-    private final AgentPlaces places;
-    private final Map<Path, Kept> kept = new ConcurrentHashMap<>();
+    private final AgentPaths paths;
+    private final Map<Path, CacheEntry> cache = new ConcurrentHashMap<>();
 
     /** Cached metadata, valid while the file has this modification time and size. */
-    private record Kept(FileTime modified, long bytes, Metadata said) {}
+    private record CacheEntry(FileTime modified, long bytes, Metadata result) {}
 
     /** Result of a metadata query. @param xml the metadata, or empty if it is unavailable @param reason a human-readable reason why it is unavailable, without a trailing period */
     public record Metadata(Optional<String> xml, String reason) {
@@ -61,27 +61,27 @@ public final class AgentLibrary {
         }
     }
 
-    public AgentLibrary(AgentPlaces places) {
-        this.places = places;
+    public AgentLibrary(AgentPaths paths) {
+        this.paths = paths;
     }
 
     /** Returns the full names of all agents, grouped by class and sorted within each class. */
     public List<String> names() {
         List<String> names = new ArrayList<>();
         for (String provider : providers()) {
-            files(places.ocfRoot().resolve("resource.d").resolve(provider), "")
+            files(paths.ocfRoot().resolve("resource.d").resolve(provider), "")
                     .forEach(type -> names.add("ocf:" + provider + ":" + type));
         }
         Set<String> units = units();
-        Set<String> scripts = files(places.initScripts(), "");
+        Set<String> scripts = files(paths.initScripts(), "");
         scripts.forEach(type -> names.add("lsb:" + type));
         units.forEach(type -> names.add("systemd:" + type));
         Set<String> services = new TreeSet<>(units);
         services.addAll(scripts);
         services.forEach(type -> names.add("service:" + type));
         BuiltInAgents.NAMES.forEach(type -> names.add("aplomb:" + type));
-        files(places.fenceAgents(), "fence_").stream()
-                .filter(type -> !NO_FENCE_AGENTS.contains(type))
+        files(paths.fenceAgents(), "fence_").stream()
+                .filter(type -> !NON_AGENT_PROGRAMS.contains(type))
                 .forEach(type -> names.add("stonith:" + type));
         return names;
     }
@@ -90,7 +90,7 @@ public final class AgentLibrary {
     public List<String> providers() {
         List<String> providers = new ArrayList<>();
         try (DirectoryStream<Path> all =
-                Files.newDirectoryStream(places.ocfRoot().resolve("resource.d"))) {
+                Files.newDirectoryStream(paths.ocfRoot().resolve("resource.d"))) {
             for (Path one : all) {
                 String name = one.getFileName().toString();
                 if (Files.isDirectory(one) && !name.startsWith(".")) {
@@ -107,16 +107,16 @@ public final class AgentLibrary {
     /** Returns the metadata of an agent. */
     public Metadata metadata(AgentName name) {
         return switch (name.standard()) {
-            case "ocf" -> ofProgram(OcfAgent.program(places, name), name, "meta-data");
+            case "ocf" -> ofProgram(OcfAgent.program(paths, name), name, "meta-data");
             case "stonith" ->
-                    ofProgram(places.fenceAgents().resolve(name.type()), name, "-o", "metadata");
+                    ofProgram(paths.fenceAgents().resolve(name.type()), name, "-o", "metadata");
             case "aplomb" -> BuiltInAgents.metadata(name.type());
             case "systemd" ->
                     units().contains(name.type()) || name.type().contains("@")
                             ? Metadata.of(ServiceMetadata.of(name.type(), "systemd unit"))
                             : Metadata.none("systemd has no unit " + name.type());
             case "lsb" ->
-                    Files.isRegularFile(places.initScripts().resolve(name.type()))
+                    Files.isRegularFile(paths.initScripts().resolve(name.type()))
                             ? Metadata.of(ServiceMetadata.of(name.type(), "init script"))
                             : Metadata.none("there is no init script " + name.type());
             case "service" -> ofService(name);
@@ -129,45 +129,45 @@ public final class AgentLibrary {
         return unit.xml().isPresent() ? unit : metadata(new AgentName("lsb", null, name.type()));
     }
 
-    private Metadata ofProgram(Path program, AgentName name, String... words) {
+    private Metadata ofProgram(Path program, AgentName name, String... arguments) {
         try {
             if (!program.normalize().equals(program) || !Files.isRegularFile(program)) {
                 return Metadata.none("No such file or directory");
             }
             FileTime modified = Files.getLastModifiedTime(program);
             long bytes = Files.size(program);
-            Kept former = kept.get(program);
-            if (former != null && former.modified().equals(modified) && former.bytes() == bytes) {
-                return former.said();
+            CacheEntry cached = cache.get(program);
+            if (cached != null && cached.modified().equals(modified) && cached.bytes() == bytes) {
+                return cached.result();
             }
-            Metadata said = run(program, name, words);
-            kept.put(program, new Kept(modified, bytes, said));
-            return said;
+            Metadata result = run(program, name, arguments);
+            cache.put(program, new CacheEntry(modified, bytes, result));
+            return result;
         } catch (IOException failure) {
             return Metadata.none(String.valueOf(failure.getMessage()));
         }
     }
 
-    private Metadata run(Path program, AgentName name, String... words) throws SystemCallException {
-        AgentCall call = new AgentCall(name.type(), name, words[0], LIMIT_MS, Map.of());
-        Map<String, String> environment = OcfEnvironment.of(places, call);
+    private Metadata run(Path program, AgentName name, String... arguments) throws SystemCallException {
+        AgentCall call = new AgentCall(name.type(), name, arguments[0], TIMEOUT_MS, Map.of());
+        Map<String, String> environment = OcfEnvironment.of(paths, call);
         environment.remove(OcfEnvironment.RESOURCE); // a metadata query belongs to no resource
-        Command command = ProgramAgent.command(program, environment, words);
+        Command command = ProgramAgent.command(program, environment, arguments);
         Interruption interruption = new Interruption();
-        try (TimeLimit limit = new TimeLimit(interruption, LIMIT_MS)) {
-            ProgramRun.Ended ended = ProgramRun.run(command, interruption, METADATA_BYTES);
-            if (limit.isOver()) {
+        try (TimeLimit limit = new TimeLimit(interruption, TIMEOUT_MS)) {
+            ProgramRun.Completion ended = ProgramRun.run(command, interruption, METADATA_BYTES);
+            if (limit.isExpired()) {
                 return Metadata.none("the agent timed out");
             }
             String text = ended.output().text();
-            if (ended.end() instanceof End.Exited(int status) && status == 0 && !text.isBlank()) {
+            if (ended.end() instanceof Termination.Exited(int status) && status == 0 && !text.isBlank()) {
                 return Metadata.of(text);
             }
-            String said = ended.output().error().lines().findFirst().orElse("");
+            String result = ended.output().error().lines().findFirst().orElse("");
             return Metadata.none(
                     "the agent exited with code "
                             + ended.status()
-                            + (said.isEmpty() ? "" : ": " + said));
+                            + (result.isEmpty() ? "" : ": " + result));
         }
     }
 
@@ -192,17 +192,17 @@ public final class AgentLibrary {
 
     /** Returns the systemd service names without their suffix, or an empty set if systemd is absent. */
     private Set<String> units() {
-        Optional<Path> systemctl = places.program("systemctl");
+        Optional<Path> systemctl = paths.program("systemctl");
         if (systemctl.isEmpty()) {
             return Set.of();
         }
         Interruption interruption = new Interruption();
-        try (TimeLimit _ = new TimeLimit(interruption, LIMIT_MS)) {
-            ProgramRun.Ended ended =
+        try (TimeLimit _ = new TimeLimit(interruption, TIMEOUT_MS)) {
+            ProgramRun.Completion ended =
                     ProgramRun.run(
                             ProgramAgent.command(
                                     systemctl.get(),
-                                    OcfEnvironment.common(places, ""),
+                                    OcfEnvironment.common(paths, ""),
                                     "list-unit-files",
                                     "--type=service",
                                     "--no-legend",

@@ -21,14 +21,14 @@ public interface AgentServices {
     record Node(String name, long id, boolean member) {}
 
     /** A node on which a resource is active. @param promoted whether the resource has the promoted role there */
-    record Place(String node, boolean promoted) {}
+    record Location(String node, boolean promoted) {}
 
     /** Thrown when the cluster is unavailable or rejects the request. */
-    final class Refused extends Exception {
+    final class RequestFailedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         /** Creates an exception with a human-readable message. */
-        public Refused(String message) {
+        public RequestFailedException(String message) {
             super(message);
         }
     }
@@ -37,13 +37,13 @@ public interface AgentServices {
     String self();
 
     /** Returns all nodes known to the cluster. */
-    List<Node> nodes() throws Refused;
+    List<Node> nodes() throws RequestFailedException;
 
     /** Returns whether this node is in the partition that has quorum. */
     boolean hasQuorum();
 
     /** Returns a node attribute. */
-    Optional<String> attribute(String node, String name, Store store) throws Refused;
+    Optional<String> attribute(String node, String name, Store store) throws RequestFailedException;
 
     /** Sets a node attribute. @param value the new value, or null to remove the attribute @param dampening how long to wait for further changes, such as {@code 5s}, or null to keep the current setting */
     void attribute(
@@ -52,17 +52,17 @@ public interface AgentServices {
             @Nullable String value,
             Store store,
             @Nullable String dampening)
-            throws Refused;
+            throws RequestFailedException;
 
     /** Returns a cluster option. */
-    Optional<String> option(String name) throws Refused;
+    Optional<String> option(String name) throws RequestFailedException;
 
     /** Sets a cluster option. @param set the ID of the property set, or null for the default set @param value the new value, or null to remove the option */
-    void option(@Nullable String set, String name, @Nullable String value) throws Refused;
+    void option(@Nullable String set, String name, @Nullable String value) throws RequestFailedException;
 
     /** Returns the nodes on which a resource is active. */
-    List<Place> places(String resource) throws Refused;
+    List<Location> locations(String resource) throws RequestFailedException;
 
     /** Returns the configured value of a resource parameter. */
-    Optional<String> parameter(String resource, String name) throws Refused;
+    Optional<String> parameter(String resource, String name) throws RequestFailedException;
 }

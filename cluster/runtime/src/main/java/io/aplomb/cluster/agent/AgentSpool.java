@@ -37,15 +37,15 @@ public final class AgentSpool implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentSpool.class);
     private static final String SHIM = "/io/aplomb/cluster/agent/agent-tool.sh";
-    private static final String QUESTION = ".q";
-    private static final String ANSWER = ".a";
-    private static final long STOP_PATIENCE_MS = 5_000;
+    private static final String REQUEST_SUFFIX = ".q";
+    private static final String REPLY_SUFFIX = ".a";
+    private static final long STOP_TIMEOUT_MS = 5_000;
 
     /** Maximum request size. No well-behaved agent exceeds it. */
-    private static final int QUESTION_BYTES = 64 * 1024;
+    private static final int MAX_REQUEST_BYTES = 64 * 1024;
 
     /** Maximum reply size. A named pipe holds 64 KiB, and the client does not read until the whole reply is written. */
-    private static final int ANSWER_BYTES = 48 * 1024;
+    private static final int MAX_REPLY_BYTES = 48 * 1024;
 
     private final Path directory;
     private final AgentTools tools;
@@ -63,13 +63,13 @@ public final class AgentSpool implements Closeable {
     }
 
     /** Installs the commands that agents call and starts serving requests. @param program the main executable, such as {@code /usr/bin/aplomb}, which handles the requests that are not served here */
-    public static AgentSpool open(AgentPlaces places, AgentServices services, Path program)
+    public static AgentSpool open(AgentPaths paths, AgentServices services, Path program)
             throws IOException {
-        install(places, program);
-        Path directory = places.spool();
+        install(paths, program);
+        Path directory = paths.spool();
         Files.createDirectories(directory);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-        removeLeftovers(directory);
+        removeStaleFiles(directory);
         DirectoryEvents events = DirectoryEvents.open();
         try {
             int _ = events.watch(directory.toString());
@@ -86,8 +86,8 @@ public final class AgentSpool implements Closeable {
         }
     }
 
-    private static void install(AgentPlaces places, Path program) throws IOException {
-        Files.createDirectories(places.tools());
+    private static void install(AgentPaths paths, Path program) throws IOException {
+        Files.createDirectories(paths.tools());
         String shim;
         try (var text = AgentSpool.class.getResourceAsStream(SHIM)) {
             if (text == null) {
@@ -95,14 +95,14 @@ public final class AgentSpool implements Closeable {
             }
             shim = new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
-        Path fresh = places.tools().resolve(".agent-tool");
+        Path temporary = paths.tools().resolve(".agent-tool");
         Files.writeString(
-                fresh,
-                shim.replace("@SPOOL@", quoted(places.spool()))
+                temporary,
+                shim.replace("@SPOOL@", quoted(paths.spool()))
                         .replace("@PROGRAM@", quoted(program)));
-        Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path tool = places.tools().resolve("agent-tool");
-        Path _ = Files.move(fresh, tool, StandardCopyOption.ATOMIC_MOVE);
+        Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path tool = paths.tools().resolve("agent-tool");
+        Path _ = Files.move(temporary, tool, StandardCopyOption.ATOMIC_MOVE);
         List<String> names = new ArrayList<>(AgentTools.NAMES);
         names.addAll(
                 List.of(
@@ -115,7 +115,7 @@ public final class AgentSpool implements Closeable {
                         "crmadmin",
                         "stonith_admin"));
         for (String name : names) {
-            Path link = places.tools().resolve(name);
+            Path link = paths.tools().resolve(name);
             boolean _ = Files.deleteIfExists(link);
             Path _ = Files.createSymbolicLink(link, tool.getFileName());
         }
@@ -126,7 +126,7 @@ public final class AgentSpool implements Closeable {
         return "'" + path.toString().replace("'", "'\\''") + "'";
     }
 
-    private static void removeLeftovers(Path directory) throws IOException {
+    private static void removeStaleFiles(Path directory) throws IOException {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
             for (Path file : all) {
                 Files.delete(file);
@@ -140,8 +140,8 @@ public final class AgentSpool implements Closeable {
                 List<Integer> _ = poller.await(List.of(events.fd()), -1);
                 for (DirectoryEvents.Event event : events.take()) {
                     switch (event) {
-                        case DirectoryEvents.Event.Changed(int _, String name) -> see(name);
-                        case DirectoryEvents.Event.Lost() -> seeAll();
+                        case DirectoryEvents.Event.Changed(int _, String name) -> onFileEvent(name);
+                        case DirectoryEvents.Event.Lost() -> scanDirectory();
                         case DirectoryEvents.Event.DirectoryGone(int _) ->
                                 LOG.error("{} was removed: agent requests cannot be served", directory);
                     }
@@ -152,71 +152,71 @@ public final class AgentSpool implements Closeable {
         }
     }
 
-    private void seeAll() throws IOException {
+    private void scanDirectory() throws IOException {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
-            all.forEach(file -> see(file.getFileName().toString()));
+            all.forEach(file -> onFileEvent(file.getFileName().toString()));
         }
     }
 
     /** Handles a directory event. Deletions raise events too, and leave nothing to read. */
-    private void see(String name) {
-        Path question = directory.resolve(name);
-        if (name.endsWith(QUESTION) && Files.exists(question)) {
-            Thread _ = Thread.ofVirtual().start(() -> serve(question));
+    private void onFileEvent(String name) {
+        Path request = directory.resolve(name);
+        if (name.endsWith(REQUEST_SUFFIX) && Files.exists(request)) {
+            Thread _ = Thread.ofVirtual().start(() -> serve(request));
         }
     }
 
-    private void serve(Path question) {
-        String name = question.getFileName().toString();
+    private void serve(Path request) {
+        String name = request.getFileName().toString();
         Path pipe =
-                directory.resolve(name.substring(0, name.length() - QUESTION.length()) + ANSWER);
+                directory.resolve(name.substring(0, name.length() - REQUEST_SUFFIX.length()) + REPLY_SUFFIX);
         try {
-            Optional<ToolAnswer> answer = answer(question);
-            if (answer.isPresent()) {
-                send(pipe, answer.get());
+            Optional<ToolResult> reply = handleRequest(request);
+            if (reply.isPresent()) {
+                send(pipe, reply.get());
             }
         } catch (IOException | RuntimeException failure) {
             LOG.warn("cannot serve an agent request: {}", failure.toString());
         }
     }
 
-    private Optional<ToolAnswer> answer(Path question) throws IOException {
-        if (Files.size(question) > QUESTION_BYTES) {
-            Files.delete(question);
-            return Optional.of(ToolAnswer.refused(ToolAnswer.USAGE, "the request is too long\n"));
+    private Optional<ToolResult> handleRequest(Path request) throws IOException {
+        if (Files.size(request) > MAX_REQUEST_BYTES) {
+            Files.delete(request);
+            return Optional.of(ToolResult.failure(ToolResult.USAGE, "the request is too long\n"));
         }
-        byte[] octets = Files.readAllBytes(question);
+        byte[] bytes = Files.readAllBytes(request);
         // A request may be reported twice. The thread that deletes the file handles it.
-        if (!Files.deleteIfExists(question)) {
+        if (!Files.deleteIfExists(request)) {
             return Optional.empty();
         }
         return Optional.of(
-                parse(octets)
+                parse(bytes)
                         .map(
-                                words ->
-                                        tools.answer(
-                                                words.get(0),
-                                                words.get(1),
-                                                words.subList(2, words.size())))
+                                arguments ->
+                                        tools.execute(
+                                                arguments.get(0),
+                                                arguments.get(1),
+                                                arguments.subList(2, arguments.size())))
                         .orElseGet(
                                 () ->
-                                        ToolAnswer.refused(
-                                                ToolAnswer.USAGE,
+                                        ToolResult.failure(
+                                                ToolResult.USAGE,
                                                 "the request is malformed\n")));
     }
 
     /** Parses a request into its arguments. Each is encoded as a line with its length in bytes, then the bytes and a newline. A line with a single dot ends the request. The first two arguments are the command name and the calling resource. */
-    static Optional<List<String>> parse(byte[] octets) {
-        List<String> words = new ArrayList<>();
+    static Optional<List<String>> parse(byte[] bytes) {
+        List<String> arguments = new ArrayList<>();
         int at = 0;
-        while (at < octets.length) {
+        while (at < bytes.length) {
             int end = at;
-            while (end < octets.length && octets[end] != '\n') {
+            while (end < bytes.length && bytes[end] != '\n') {
                 end++;
             }
-            String line = new String(octets, at, end - at, StandardCharsets.US_ASCII);
+            String line = new String(bytes, at, end - at, StandardCharsets.US_ASCII);
             if (line.equals(".")) {
-                return words.size() < 2 ? Optional.empty() : Optional.of(words);
+                return arguments.size() < 2 ? Optional.empty() : Optional.of(arguments);
             }
             if (line.isEmpty()
                     || line.length() > 6
@@ -225,21 +225,21 @@ public final class AgentSpool implements Closeable {
             }
             int length = Integer.parseInt(line);
             int from = end + 1;
-            if (from + length + 1 > octets.length || octets[from + length] != '\n') {
+            if (from + length + 1 > bytes.length || bytes[from + length] != '\n') {
                 return Optional.empty();
             }
-            words.add(new String(octets, from, length, StandardCharsets.UTF_8));
+            arguments.add(new String(bytes, from, length, StandardCharsets.UTF_8));
             at = from + length + 1;
         }
         return Optional.empty();
     }
 
     /** Writes the reply. The client has the pipe open for reading and writing, so the data stays buffered in it. */
-    private static void send(Path pipe, ToolAnswer answer) throws IOException {
-        List<String> output = answer.output().lines().toList();
-        List<String> error = answer.error().lines().toList();
+    private static void send(Path pipe, ToolResult reply) throws IOException {
+        List<String> output = reply.output().lines().toList();
+        List<String> error = reply.error().lines().toList();
         StringBuilder text = new StringBuilder();
-        text.append(answer.rc())
+        text.append(reply.rc())
                 .append(' ')
                 .append(output.size())
                 .append(' ')
@@ -247,15 +247,15 @@ public final class AgentSpool implements Closeable {
                 .append('\n');
         output.forEach(line -> text.append(line).append('\n'));
         error.forEach(line -> text.append(line).append('\n'));
-        byte[] octets = text.toString().getBytes(StandardCharsets.UTF_8);
-        if (octets.length > ANSWER_BYTES) {
-            send(pipe, ToolAnswer.refused(ToolAnswer.ERROR, "the reply is too long"));
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > MAX_REPLY_BYTES) {
+            send(pipe, ToolResult.failure(ToolResult.ERROR, "the reply is too long"));
             return;
         }
         int fd = Descriptors.openPipe(pipe.toString());
         try {
             Files.delete(pipe);
-            Descriptors.write(fd, octets);
+            Descriptors.write(fd, bytes);
         } finally {
             Descriptors.close(fd);
         }
@@ -271,12 +271,12 @@ public final class AgentSpool implements Closeable {
         try {
             boolean _ = Files.deleteIfExists(directory.resolve("pid"));
             poller.wake();
-            thread.join(STOP_PATIENCE_MS);
+            thread.join(STOP_TIMEOUT_MS);
         } catch (SystemCallException ended) {
             LOG.debug("agent requests are no longer served: {}", ended.getMessage());
-        } catch (IOException kept) {
-            LOG.warn("{}: {}", directory, kept.getMessage());
-        } catch (InterruptedException asked) {
+        } catch (IOException failure) {
+            LOG.warn("{}: {}", directory, failure.getMessage());
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         if (!thread.isAlive()) {

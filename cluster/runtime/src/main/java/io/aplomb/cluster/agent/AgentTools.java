@@ -1,78 +1,78 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.agent.AgentServices.Node;
-import io.aplomb.cluster.agent.AgentServices.Place;
-import io.aplomb.cluster.agent.AgentServices.Refused;
+import io.aplomb.cluster.agent.AgentServices.Location;
+import io.aplomb.cluster.agent.AgentServices.RequestFailedException;
 import io.aplomb.cluster.agent.AgentServices.Store;
-import io.aplomb.cluster.agent.ToolOptions.Known;
+import io.aplomb.cluster.agent.ToolOptions.OptionSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Implementation of the commands that agents use to call the cluster, with Pacemaker's options, output and exit codes. Features that agents do not use are delegated to the main executable ({@link ToolAnswer#ELSEWHERE}). */
+/** Implementation of the commands that agents use to call the cluster, with Pacemaker's options, output and exit codes. Features that agents do not use are delegated to the main executable ({@link ToolResult#NOT_HANDLED}). */
 final class AgentTools {
 
     /** The commands implemented here. */
     static final List<String> NAMES =
             List.of("crm_attribute", "crm_master", "attrd_updater", "crm_node", "crm_resource");
 
-    private static final List<Known> ATTRIBUTE =
+    private static final List<OptionSpec> ATTRIBUTE =
             List.of(
-                    Known.value('n', "name"),
-                    Known.value('v', "update"),
-                    Known.value(' ', "attr-value"),
-                    Known.flag('D', "delete"),
-                    Known.flag(' ', "delete-attr"),
-                    Known.flag('G', "query"),
-                    Known.flag(' ', "get-value"),
-                    Known.value('l', "lifetime"),
-                    Known.value('N', "node"),
-                    Known.value('U', "uname"),
-                    Known.maybe('p', "promotion"),
-                    Known.value('r', "resource"),
-                    Known.value('t', "type"),
-                    Known.value('s', "set-name"),
-                    Known.value('d', "default"),
-                    Known.flag('z', "utilization"),
-                    Known.flag('q', "quiet"),
-                    Known.flag('Q', "Quiet"),
-                    Known.flag('V', "verbose"));
+                    OptionSpec.value('n', "name"),
+                    OptionSpec.value('v', "update"),
+                    OptionSpec.value(' ', "attr-value"),
+                    OptionSpec.flag('D', "delete"),
+                    OptionSpec.flag(' ', "delete-attr"),
+                    OptionSpec.flag('G', "query"),
+                    OptionSpec.flag(' ', "get-value"),
+                    OptionSpec.value('l', "lifetime"),
+                    OptionSpec.value('N', "node"),
+                    OptionSpec.value('U', "uname"),
+                    OptionSpec.optionalValue('p', "promotion"),
+                    OptionSpec.value('r', "resource"),
+                    OptionSpec.value('t', "type"),
+                    OptionSpec.value('s', "set-name"),
+                    OptionSpec.value('d', "default"),
+                    OptionSpec.flag('z', "utilization"),
+                    OptionSpec.flag('q', "quiet"),
+                    OptionSpec.flag('Q', "Quiet"),
+                    OptionSpec.flag('V', "verbose"));
 
-    private static final List<Known> UPDATER =
+    private static final List<OptionSpec> UPDATER =
             List.of(
-                    Known.value('n', "name"),
-                    Known.value('U', "update"),
-                    Known.value('v', "update-old"),
-                    Known.value('B', "update-both"),
-                    Known.flag('Q', "query"),
-                    Known.flag('D', "delete"),
-                    Known.flag('R', "refresh"),
-                    Known.value('d', "delay"),
-                    Known.value('s', "set"),
-                    Known.value('N', "node"),
-                    Known.flag('A', "all"),
-                    Known.value('l', "lifetime"),
-                    Known.flag('p', "private"),
-                    Known.flag('q', "quiet"),
-                    Known.flag('V', "verbose"));
+                    OptionSpec.value('n', "name"),
+                    OptionSpec.value('U', "update"),
+                    OptionSpec.value('v', "update-old"),
+                    OptionSpec.value('B', "update-both"),
+                    OptionSpec.flag('Q', "query"),
+                    OptionSpec.flag('D', "delete"),
+                    OptionSpec.flag('R', "refresh"),
+                    OptionSpec.value('d', "delay"),
+                    OptionSpec.value('s', "set"),
+                    OptionSpec.value('N', "node"),
+                    OptionSpec.flag('A', "all"),
+                    OptionSpec.value('l', "lifetime"),
+                    OptionSpec.flag('p', "private"),
+                    OptionSpec.flag('q', "quiet"),
+                    OptionSpec.flag('V', "verbose"));
 
-    private static final List<Known> NODE =
+    private static final List<OptionSpec> NODE =
             List.of(
-                    Known.flag('i', "cluster-id"),
-                    Known.flag('l', "list"),
-                    Known.flag('n', "name"),
-                    Known.flag('p', "partition"),
-                    Known.flag('q', "quorum"),
-                    Known.value('N', "name-for-id"),
-                    Known.flag('Q', "quiet"));
+                    OptionSpec.flag('i', "cluster-id"),
+                    OptionSpec.flag('l', "list"),
+                    OptionSpec.flag('n', "name"),
+                    OptionSpec.flag('p', "partition"),
+                    OptionSpec.flag('q', "quorum"),
+                    OptionSpec.value('N', "name-for-id"),
+                    OptionSpec.flag('Q', "quiet"));
 
-    private static final List<Known> RESOURCE =
+    private static final List<OptionSpec> RESOURCE =
             List.of(
-                    Known.value('r', "resource"),
-                    Known.flag('W', "locate"),
-                    Known.value('g', "get-parameter"),
-                    Known.flag('Q', "quiet"));
+                    OptionSpec.value('r', "resource"),
+                    OptionSpec.flag('W', "locate"),
+                    OptionSpec.value('g', "get-parameter"),
+                    OptionSpec.flag('Q', "quiet"));
 
     private final AgentServices services;
 
@@ -81,27 +81,27 @@ final class AgentTools {
     }
 
     /** Executes a command. May block as {@link AgentServices} does. @param instance the caller's OCF_RESOURCE_INSTANCE, or empty if it has none */
-    ToolAnswer answer(String tool, String instance, List<String> words) {
+    ToolResult execute(String tool, String instance, List<String> arguments) {
         try {
             return switch (tool) {
                 case "crm_attribute" ->
-                        attribute(ToolOptions.parse(words, ATTRIBUTE), instance, false);
-                case "crm_master" -> attribute(ToolOptions.parse(words, ATTRIBUTE), instance, true);
-                case "attrd_updater" -> updater(ToolOptions.parse(words, UPDATER));
-                case "crm_node" -> node(ToolOptions.parse(words, NODE));
-                case "crm_resource" -> resource(ToolOptions.parse(words, RESOURCE));
-                default -> ToolAnswer.elsewhere();
+                        attribute(ToolOptions.parse(arguments, ATTRIBUTE), instance, false);
+                case "crm_master" -> attribute(ToolOptions.parse(arguments, ATTRIBUTE), instance, true);
+                case "attrd_updater" -> updater(ToolOptions.parse(arguments, UPDATER));
+                case "crm_node" -> node(ToolOptions.parse(arguments, NODE));
+                case "crm_resource" -> resource(ToolOptions.parse(arguments, RESOURCE));
+                default -> ToolResult.notHandled();
             };
-        } catch (Refused refused) {
-            return ToolAnswer.refused(
-                    ToolAnswer.DISCONNECTED, tool + ": " + refused.getMessage() + "\n");
+        } catch (RequestFailedException refused) {
+            return ToolResult.failure(
+                    ToolResult.DISCONNECTED, tool + ": " + refused.getMessage() + "\n");
         }
     }
 
-    private ToolAnswer attribute(Optional<ToolOptions> parsed, String instance, boolean master)
-            throws Refused {
+    private ToolResult attribute(Optional<ToolOptions> parsed, String instance, boolean master)
+            throws RequestFailedException {
         if (parsed.isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         ToolOptions options = parsed.get();
         boolean promotion = master || options.has("promotion");
@@ -112,7 +112,7 @@ final class AgentTools {
                                 .map(resource -> "master-" + resource)
                         : options.of("name");
         if (name.isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         String type = options.of("type").orElse("");
         boolean ofNode =
@@ -128,7 +128,7 @@ final class AgentTools {
         }
         return type.isEmpty() || type.equals("crm_config")
                 ? option(options, name.get())
-                : ToolAnswer.elsewhere();
+                : ToolResult.notHandled();
     }
 
     /** Selects the storage class. A promotion score is transient by default, except when set through crm_master. */
@@ -143,61 +143,61 @@ final class AgentTools {
         return lifetime.equals("reboot") ? Store.TRANSIENT : Store.PERMANENT;
     }
 
-    private ToolAnswer nodeAttribute(ToolOptions options, String name, Store store) throws Refused {
+    private ToolResult nodeAttribute(ToolOptions options, String name, Store store) throws RequestFailedException {
         String node = options.of("node", "uname").orElse(services.self());
         if (options.has("delete") || options.has("delete-attr")) {
             services.attribute(node, name, null, store, null);
-            return ToolAnswer.said("");
+            return ToolResult.success("");
         }
         if (options.has("update") || options.has("attr-value")) {
             String value = options.of("update", "attr-value").orElse("");
             services.attribute(node, name, value, store, null);
-            return ToolAnswer.said("");
+            return ToolResult.success("");
         }
         String scope = store == Store.TRANSIENT ? "status" : "nodes";
         return value(options, scope, name, services.attribute(node, name, store));
     }
 
-    private ToolAnswer option(ToolOptions options, String name) throws Refused {
+    private ToolResult option(ToolOptions options, String name) throws RequestFailedException {
         String set = options.of("set-name").orElse(null);
         if (options.has("delete")) {
             services.option(set, name, null);
-            return ToolAnswer.said("");
+            return ToolResult.success("");
         }
         if (options.has("update")) {
             services.option(set, name, options.of("update").orElse(""));
-            return ToolAnswer.said("");
+            return ToolResult.success("");
         }
         return value(options, "crm_config", name, services.option(name));
     }
 
-    private static ToolAnswer value(
+    private static ToolResult value(
             ToolOptions options, String scope, String name, Optional<String> found) {
         Optional<String> value = found.or(() -> options.of("default"));
         if (value.isEmpty()) {
-            return ToolAnswer.refused(
-                    ToolAnswer.NO_SUCH,
+            return ToolResult.failure(
+                    ToolResult.NO_SUCH,
                     "crm_attribute: Error performing operation: No such device or address\n");
         }
         boolean quiet = options.has("quiet") || options.has("Quiet");
-        return ToolAnswer.said(
+        return ToolResult.success(
                 quiet
                         ? value.get() + "\n"
                         : "scope=" + scope + "  name=" + name + " value=" + value.get() + "\n");
     }
 
-    private ToolAnswer updater(Optional<ToolOptions> parsed) throws Refused {
+    private ToolResult updater(Optional<ToolOptions> parsed) throws RequestFailedException {
         if (parsed.isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         ToolOptions options = parsed.get();
         Optional<String> name = options.of("name");
         if (options.has("refresh")) {
-            return ToolAnswer.said("");
+            return ToolResult.success("");
         }
         if (name.isEmpty()) {
-            return ToolAnswer.refused(
-                    ToolAnswer.USAGE, "attrd_updater: Command requires --name argument\n");
+            return ToolResult.failure(
+                    ToolResult.USAGE, "attrd_updater: Command requires --name argument\n");
         }
         String node = options.of("node").orElse(services.self());
         if (options.has("query")) {
@@ -212,10 +212,10 @@ final class AgentTools {
                 delete ? null : value.get(),
                 Store.TRANSIENT,
                 options.of("delay").orElse(null));
-        return ToolAnswer.said("");
+        return ToolResult.success("");
     }
 
-    private ToolAnswer query(ToolOptions options, String name, String node) throws Refused {
+    private ToolResult query(ToolOptions options, String name, String node) throws RequestFailedException {
         StringBuilder lines = new StringBuilder();
         for (Node one : services.nodes()) {
             if (options.has("all") || one.name().equals(node)) {
@@ -228,35 +228,35 @@ final class AgentTools {
             }
         }
         return lines.isEmpty()
-                ? ToolAnswer.refused(
-                        ToolAnswer.NO_SUCH,
+                ? ToolResult.failure(
+                        ToolResult.NO_SUCH,
                         "attrd_updater: Could not query value of "
                                 + name
                                 + ": attribute does not exist\n")
-                : ToolAnswer.said(lines.toString());
+                : ToolResult.success(lines.toString());
     }
 
-    private ToolAnswer node(Optional<ToolOptions> parsed) throws Refused {
+    private ToolResult node(Optional<ToolOptions> parsed) throws RequestFailedException {
         if (parsed.isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         ToolOptions options = parsed.get();
         if (options.has("name")) {
-            return ToolAnswer.said(services.self() + "\n");
+            return ToolResult.success(services.self() + "\n");
         }
         if (options.has("quorum")) {
-            return ToolAnswer.said((services.hasQuorum() ? 1 : 0) + "\n");
+            return ToolResult.success((services.hasQuorum() ? 1 : 0) + "\n");
         }
         List<Node> nodes = services.nodes();
         if (options.has("list")) {
-            return ToolAnswer.said(
+            return ToolResult.success(
                     nodes.stream()
                             .sorted(Comparator.comparingLong(Node::id))
                             .map(node -> node.id() + " " + node.name() + state(node))
                             .collect(Collectors.joining("\n", "", "\n")));
         }
         if (options.has("partition")) {
-            return ToolAnswer.said(
+            return ToolResult.success(
                     nodes.stream()
                             .filter(Node::member)
                             .map(node -> node.name() + " ")
@@ -271,51 +271,51 @@ final class AgentTools {
                                                 .orElse(node.name().equals(services.self())))
                         .findFirst();
         if (wanted.isEmpty()) {
-            return ToolAnswer.refused(ToolAnswer.NO_SUCH, "crm_node: there is no such node\n");
+            return ToolResult.failure(ToolResult.NO_SUCH, "crm_node: there is no such node\n");
         }
         return options.has("cluster-id")
-                ? ToolAnswer.said(wanted.get().id() + "\n")
+                ? ToolResult.success(wanted.get().id() + "\n")
                 : options.has("name-for-id")
-                        ? ToolAnswer.said(wanted.get().name() + "\n")
-                        : ToolAnswer.elsewhere();
+                        ? ToolResult.success(wanted.get().name() + "\n")
+                        : ToolResult.notHandled();
     }
 
     private static String state(Node node) {
         return node.member() ? " member" : " lost";
     }
 
-    private ToolAnswer resource(Optional<ToolOptions> parsed) throws Refused {
+    private ToolResult resource(Optional<ToolOptions> parsed) throws RequestFailedException {
         if (parsed.isEmpty() || parsed.get().of("resource").isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         ToolOptions options = parsed.get();
         String resource = options.of("resource").get();
         if (options.has("locate")) {
-            List<Place> places = services.places(resource);
-            return ToolAnswer.said(
-                    places.isEmpty()
+            List<Location> locations = services.locations(resource);
+            return ToolResult.success(
+                    locations.isEmpty()
                             ? "resource " + resource + " is NOT running\n"
-                            : places.stream()
+                            : locations.stream()
                                     .map(
-                                            place ->
+                                            location ->
                                                     "resource "
                                                             + resource
                                                             + " is running on: "
-                                                            + place.node()
-                                                            + (place.promoted() ? " Promoted" : "")
+                                                            + location.node()
+                                                            + (location.promoted() ? " Promoted" : "")
                                                             + "\n")
                                     .collect(Collectors.joining()));
         }
         Optional<String> parameter = options.of("get-parameter");
         if (parameter.isEmpty()) {
-            return ToolAnswer.elsewhere();
+            return ToolResult.notHandled();
         }
         return services.parameter(resource, parameter.get())
-                .map(value -> ToolAnswer.said(value + "\n"))
+                .map(value -> ToolResult.success(value + "\n"))
                 .orElseGet(
                         () ->
-                                ToolAnswer.refused(
-                                        ToolAnswer.NO_SUCH,
+                                ToolResult.failure(
+                                        ToolResult.NO_SUCH,
                                         "crm_resource: Attribute '"
                                                 + parameter.get()
                                                 + "' not found for '"

@@ -11,97 +11,97 @@ import org.jspecify.annotations.Nullable;
 /** Registry of a node's resource agents, indexed by name. Thread-safe. */
 public final class Agents implements Closeable {
 
-    private final AgentPlaces places;
-    private final DeathWatch deaths;
-    private final NeighbourNews news;
+    private final AgentPaths paths;
+    private final ProcessExitWatcher exitWatcher;
+    private final GratuitousArpSender arpSender;
     private final Map<String, Agent> classes;
     private final Map<String, Agent> builtIn;
 
     private Agents(
-            AgentPlaces places, FenceRegistry devices, DeathWatch deaths, NeighbourNews news) {
-        this.places = places;
-        this.deaths = deaths;
-        this.news = news;
-        UnitAgent units = new UnitAgent(places);
-        InitScriptAgent scripts = new InitScriptAgent(places);
+            AgentPaths paths, FenceRegistry devices, ProcessExitWatcher exitWatcher, GratuitousArpSender arpSender) {
+        this.paths = paths;
+        this.exitWatcher = exitWatcher;
+        this.arpSender = arpSender;
+        SystemdAgent units = new SystemdAgent(paths);
+        InitScriptAgent scripts = new InitScriptAgent(paths);
         this.classes =
                 Map.of(
-                        "ocf", new OcfAgent(places),
+                        "ocf", new OcfAgent(paths),
                         "lsb", scripts,
                         "systemd", units,
                         "service", new ServiceAgent(units, scripts),
                         "stonith", new StonithAgent(devices));
         this.builtIn =
                 Map.of(
-                        "IPaddr2", new AddressAgent(news),
-                        "Process", new ProcessAgent(places, deaths, new CommandProgram(places)),
-                        "Tomcat", new ProcessAgent(places, deaths, new TomcatProgram(places)),
-                        "Filesystem", new FilesystemAgent(places));
+                        "IPaddr2", new AddressAgent(arpSender),
+                        "Process", new ProcessAgent(paths, exitWatcher, new CommandProgram(paths)),
+                        "Tomcat", new ProcessAgent(paths, exitWatcher, new TomcatProgram(paths)),
+                        "Filesystem", new FilesystemAgent(paths));
     }
 
     /** Creates the directories that agents need and starts the threads shared by the built-in agents. @throws IOException if the state directory is not writable */
-    public static Agents open(AgentPlaces places, FenceRegistry devices) throws IOException {
-        RunFolder.prepare(places);
-        DeathWatch deaths = DeathWatch.start();
+    public static Agents open(AgentPaths paths, FenceRegistry devices) throws IOException {
+        AgentRunDirectory.prepare(paths);
+        ProcessExitWatcher exitWatcher = ProcessExitWatcher.start();
         try {
-            NeighbourNews news = new NeighbourNews();
+            GratuitousArpSender arpSender = new GratuitousArpSender();
             Thread.ofPlatform()
                     .name("agent-warmup")
                     .daemon()
-                    .start(() -> Rehearsal.run(places, news));
-            return new Agents(places, devices, deaths, news);
+                    .start(() -> AgentWarmup.run(paths, arpSender));
+            return new Agents(paths, devices, exitWatcher, arpSender);
         } catch (RuntimeException defect) {
-            deaths.close();
+            exitWatcher.close();
             throw defect;
         }
     }
 
     /** Returns the agent with the given name. If it is not installed, returns one whose operations all report that. */
     Agent of(AgentName name) {
-        if (!isPlain(name.type()) || !isPlain(name.provider())) {
-            return new Missing("invalid agent name " + name);
+        if (!isSafeName(name.type()) || !isSafeName(name.provider())) {
+            return new MissingAgent("invalid agent name " + name);
         }
         if (name.standard().equals("aplomb")) {
             Agent agent = builtIn.get(name.type());
             return agent != null
                     ? agent
-                    : new Missing(
+                    : new MissingAgent(
                             "there is no agent " + name + "; available agents: " + BuiltInAgents.NAMES);
         }
         Agent agent = classes.get(name.standard());
-        return agent != null ? agent : new Missing("there are no agents of class " + name);
+        return agent != null ? agent : new MissingAgent("there are no agents of class " + name);
     }
 
     /** Returns whether a name is safe to use as a path component. */
-    private static boolean isPlain(@Nullable String name) {
+    private static boolean isSafeName(@Nullable String name) {
         return name == null || (!name.contains("/") && !name.startsWith(".") && !name.isEmpty());
     }
 
-    AgentPlaces places() {
-        return places;
+    AgentPaths paths() {
+        return paths;
     }
 
-    DeathWatch deaths() {
-        return deaths;
+    ProcessExitWatcher exitWatcher() {
+        return exitWatcher;
     }
 
     /** Stops all monitoring of processes. Resources are left running. */
     @Override
     public void close() {
-        news.close();
-        deaths.close();
+        arpSender.close();
+        exitWatcher.close();
     }
 
     /** Placeholder for an agent that is not installed on this node. */
-    private record Missing(String reason) implements Agent {
+    private record MissingAgent(String reason) implements Agent {
 
         @Override
-        public AgentAnswer perform(AgentCall call, Interruption interruption) {
-            return AgentAnswer.notInstalled(reason);
+        public AgentResult perform(AgentCall call, Interruption interruption) {
+            return AgentResult.notInstalled(reason);
         }
 
         @Override
-        public Optional<Relief> relief(AgentCall call) {
+        public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
             return Optional.empty();
         }
 

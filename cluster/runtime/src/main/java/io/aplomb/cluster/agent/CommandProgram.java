@@ -5,39 +5,39 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Foreground program given as an arbitrary command, with an optional second command as its health check. */
-record CommandProgram(AgentPlaces places) implements Foreground {
+record CommandProgram(AgentPaths paths) implements ForegroundProgram {
 
     @Override
-    public ProcessParameters parameters(AgentCall call) throws ProcessParameters.Refused {
+    public ProcessParameters parameters(AgentCall call) throws ProcessParameters.InvalidParameterException {
         return ProcessParameters.of(call);
     }
 
     @Override
-    public AgentAnswer health(AgentCall call, ProcessParameters wanted, Interruption interruption) {
+    public AgentResult health(AgentCall call, ProcessParameters wanted, Interruption interruption) {
         if (wanted.health().isEmpty()) {
-            return AgentAnswer.of(Ocf.SUCCESS);
+            return AgentResult.of(Ocf.SUCCESS);
         }
-        Map<String, String> environment = OcfEnvironment.common(places, call.resource());
+        Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
         // not part of the resource, so a stop must not kill it
         environment.remove(OcfEnvironment.RESOURCE);
         environment.putAll(wanted.environment());
         String program =
-                places.executable(wanted.health().getFirst())
+                paths.executable(wanted.health().getFirst())
                         .map(Path::toString)
                         .orElse(wanted.health().getFirst());
-        AgentAnswer answer =
-                ProgramRun.ask(
+        AgentResult result =
+                ProgramRun.runAsAgent(
                         new Command(
                                 program, wanted.health(), environment, wanted.directory(), null),
                         interruption);
-        if (answer.rc() == Ocf.SUCCESS) {
-            return answer;
+        if (result.rc() == Ocf.SUCCESS) {
+            return result;
         }
-        String said = answer.output().error() + answer.output().text();
-        return new AgentAnswer(
+        String output = result.output().error() + result.output().text();
+        return new AgentResult(
                 Ocf.GENERIC_ERROR,
-                answer.status(),
-                "not healthy: " + said.lines().findFirst().orElse("exit status " + answer.rc()),
-                answer.output());
+                result.status(),
+                "not healthy: " + output.lines().findFirst().orElse("exit status " + result.rc()),
+                result.output());
     }
 }

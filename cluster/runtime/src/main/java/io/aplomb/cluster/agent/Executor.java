@@ -2,7 +2,7 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.base.Clock;
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.controller.OperationOrder;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import java.io.Closeable;
 import java.util.ArrayDeque;
@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
 public final class Executor implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Executor.class);
-    private static final long STOP_PATIENCE_MS = 5_000;
+    private static final long STOP_TIMEOUT_MS = 5_000;
 
     private final Clock clock;
     private final Agents agents;
     private final ExecutorListener listener;
-    private final Holds holds;
+    private final HeldResources heldResources;
     private final MainProcessWatch processes;
-    private final Outputs outputs = new Outputs();
+    private final AgentOutputHistory outputs = new AgentOutputHistory();
     private final Map<Long, Interruption> interruptions = new ConcurrentHashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -57,9 +57,9 @@ public final class Executor implements Closeable {
         this.agents = agents;
         this.listener = listener;
         this.schedule = schedule;
-        this.holds = new Holds(listener);
+        this.heldResources = new HeldResources(listener);
         this.processes =
-                new MainProcessWatch(agents.places(), agents.deaths(), listener, this::stimulate);
+                new MainProcessWatch(agents.paths(), agents.exitWatcher(), listener, this::monitorNow);
     }
 
     /** Starts an executor. The processes that it runs inherit the namespaces of the calling thread. @param limit the maximum number of concurrent operations (node-action-limit) @param firstCallId the call ID of the first request */
@@ -79,8 +79,8 @@ public final class Executor implements Closeable {
     }
 
     /** Submits a request. Its results are reported to the listener. */
-    public void execute(OperationOrder order) {
-        change(() -> schedule.submit(order, now()));
+    public void execute(OperationRequest request) {
+        updateSchedule(() -> schedule.submit(request, now()));
     }
 
     /** Cancels a recurring operation or a request that has not started. If one is found, the listener receives {@link OperationResult.Status#CANCELLED} for it. @return whether one was found */
@@ -97,17 +97,17 @@ public final class Executor implements Closeable {
     }
 
     /** Sets the maximum number of concurrent operations. Values below 1 count as 1. */
-    public void limit(int most) {
-        change(() -> schedule.limit(Math.max(1, most), now()));
+    public void limit(int maxConcurrent) {
+        updateSchedule(() -> schedule.limit(Math.max(1, maxConcurrent), now()));
     }
 
     /** Runs the monitors of a resource immediately. */
-    public void stimulate(String resource) {
-        change(() -> schedule.stimulate(resource, now()));
+    public void monitorNow(String resource) {
+        updateSchedule(() -> schedule.monitorNow(resource, now()));
     }
 
     /** Returns the requests that are currently running. */
-    public List<OperationOrder> running() {
+    public List<OperationRequest> running() {
         lock.lock();
         try {
             return schedule.running();
@@ -117,7 +117,7 @@ public final class Executor implements Closeable {
     }
 
     /** Returns the recurring requests. */
-    public List<OperationOrder> recurring() {
+    public List<OperationRequest> recurring() {
         lock.lock();
         try {
             return schedule.recurring();
@@ -128,7 +128,7 @@ public final class Executor implements Closeable {
 
     /** Returns the resources that this node holds, in start order. */
     public List<String> held() {
-        return holds.all().stream().map(held -> held.call().resource()).toList();
+        return heldResources.all().stream().map(held -> held.call().resource()).toList();
     }
 
     /** Returns the output of the most recent agent runs for a resource, oldest first. */
@@ -137,7 +137,7 @@ public final class Executor implements Closeable {
     }
 
     /** Runs an operation outside the cluster's control, for debugging, and waits for it to finish. @param resource the resource name, which agents use to name their state files @param trace whether to enable agent tracing */
-    public AgentAnswer debug(
+    public AgentResult debug(
             AgentName agent,
             String resource,
             String operation,
@@ -150,41 +150,41 @@ public final class Executor implements Closeable {
             all.put("trace_ra", "1");
             all.put(OcfEnvironment.TRACE_FILE, "/dev/stderr");
         }
-        return limited(agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
+        return performWithTimeout(agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
     }
 
     /** Cancels all recurring operations and stops every resource of this node, dependents first. Used when the node leaves the cluster. Blocks until all stops have finished. @return the resources that could not be stopped */
     public List<String> stopAll() throws InterruptedException {
-        for (OperationOrder order : recurring()) {
-            boolean _ = cancel(order.resource(), order.operation(), order.intervalMs());
+        for (OperationRequest request : recurring()) {
+            boolean _ = cancel(request.resource(), request.operation(), request.intervalMs());
         }
-        return new StopAll(holds.all(), operations, this::stop).run();
+        return new StopAll(heldResources.all(), operations, this::stop).run();
     }
 
-    private boolean stop(Holds.Held held) throws InterruptedException {
-        AgentCall call = held.call().with("stop");
-        AgentAnswer answer = limited(held.agent(), call);
-        holds.after(held.agent(), call, answer, false);
-        LOG.info("stop of {} finished: {} {}", call.resource(), answer.rc(), answer.exitReason());
-        return answer.rc() == Ocf.SUCCESS;
+    private boolean stop(HeldResources.HeldResource held) throws InterruptedException {
+        AgentCall call = held.call().withOperation("stop");
+        AgentResult result = performWithTimeout(held.agent(), call);
+        heldResources.after(held.agent(), call, result, false);
+        LOG.info("stop of {} finished: {} {}", call.resource(), result.rc(), result.exitReason());
+        return result.rc() == Ocf.SUCCESS;
     }
 
     /** Runs an operation with its timeout on the calling thread, bypassing the schedule. */
-    private static AgentAnswer limited(Agent agent, AgentCall call) throws InterruptedException {
+    private static AgentResult performWithTimeout(Agent agent, AgentCall call) throws InterruptedException {
         Interruption interruption = new Interruption();
         try (TimeLimit limit = new TimeLimit(interruption, call.timeoutMs())) {
-            AgentAnswer answer = agent.perform(call, interruption);
-            return limit.isOver()
-                    ? new AgentAnswer(
+            AgentResult result = agent.perform(call, interruption);
+            return limit.isExpired()
+                    ? new AgentResult(
                             Ocf.GENERIC_ERROR,
                             OperationResult.Status.TIMEOUT,
-                            OperationSchedule.tooLong(call.timeoutMs()),
-                            answer.output())
-                    : answer;
+                            OperationSchedule.timeoutReason(call.timeoutMs()),
+                            result.output())
+                    : result;
         }
     }
 
-    private void change(Supplier<List<ScheduleEffect>> input) {
+    private void updateSchedule(Supplier<List<ScheduleEffect>> input) {
         lock.lock();
         try {
             add(input.get());
@@ -198,8 +198,8 @@ public final class Executor implements Closeable {
         changed.signal();
     }
 
-    private Moment now() {
-        return new Moment(
+    private ClockReading now() {
+        return new ClockReading(
                 TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs()),
                 TimeUnit.MILLISECONDS.toSeconds(clock.wallMs()));
     }
@@ -207,19 +207,19 @@ public final class Executor implements Closeable {
     private void run() {
         try {
             while (true) {
-                List<ScheduleEffect> due = take();
+                List<ScheduleEffect> due = awaitEffects();
                 if (due.isEmpty()) {
                     return;
                 }
                 due.forEach(this::perform);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             LOG.debug("the executor is stopping");
         }
     }
 
     /** Waits for effects to apply. Returns an empty list once this executor is closed. */
-    private List<ScheduleEffect> take() throws InterruptedException {
+    private List<ScheduleEffect> awaitEffects() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (!closing) {
@@ -251,15 +251,15 @@ public final class Executor implements Closeable {
 
     private void perform(ScheduleEffect effect) {
         switch (effect) {
-            case ScheduleEffect.Begin(long run, OperationOrder order) -> {
+            case ScheduleEffect.Start(long run, OperationRequest request) -> {
                 Interruption interruption = new Interruption();
                 interruptions.put(run, interruption);
-                begin(run, order, interruption);
+                launch(run, request, interruption);
             }
-            case ScheduleEffect.End(long run, boolean force) -> {
+            case ScheduleEffect.Abort(long run, boolean force) -> {
                 Interruption interruption = interruptions.get(run);
                 if (interruption != null) {
-                    interruption.end(force);
+                    interruption.abort(force);
                 }
             }
             case ScheduleEffect.Report(OperationResult result) -> {
@@ -269,13 +269,13 @@ public final class Executor implements Closeable {
         }
     }
 
-    private void begin(long run, OperationOrder order, Interruption interruption) {
+    private void launch(long run, OperationRequest request, Interruption interruption) {
         try {
-            operations.execute(() -> operate(run, order, interruption));
+            operations.execute(() -> runOperation(run, request, interruption));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             interruptions.remove(run);
-            AgentAnswer answer = AgentAnswer.failed("cannot start a thread for the operation: " + noThread.getMessage());
-            change(() -> schedule.finished(run, answer, now()));
+            AgentResult result = AgentResult.failed("cannot start a thread for the operation: " + noThread.getMessage());
+            updateSchedule(() -> schedule.finished(run, result, now()));
         }
     }
 
@@ -283,13 +283,13 @@ public final class Executor implements Closeable {
         if (result.succeeded() || result.status() == OperationResult.Status.CANCELLED) {
             LOG.info(
                     "{}: {} after {} ms",
-                    result.order().key(),
+                    result.request().key(),
                     result.status(),
                     result.executedMs());
         } else {
             LOG.warn(
                     "{}: {}, exit code {} after {} ms: {}",
-                    result.order().key(),
+                    result.request().key(),
                     result.status(),
                     result.rc(),
                     result.executedMs(),
@@ -297,55 +297,55 @@ public final class Executor implements Closeable {
         }
     }
 
-    private void operate(long run, OperationOrder order, Interruption interruption) {
-        AgentCall call = AgentCall.of(order);
-        long begunNs = clock.monotonicNs();
-        Agent agent = agents.of(order.agent());
-        AgentAnswer answer = trackResult(agent, call, ask(agent, call, interruption), order.isProbe());
-        outputs.keep(
+    private void runOperation(long run, OperationRequest request, Interruption interruption) {
+        AgentCall call = AgentCall.of(request);
+        long startNs = clock.monotonicNs();
+        Agent agent = agents.of(request.agent());
+        AgentResult result = trackResult(agent, call, invokeAgent(agent, call, interruption), request.isProbe());
+        outputs.record(
                 new PastRun(
-                        order.resource(),
-                        order.operation(),
-                        order.intervalMs(),
-                        answer.rc(),
-                        answer.exitReason(),
+                        request.resource(),
+                        request.operation(),
+                        request.intervalMs(),
+                        result.rc(),
+                        result.exitReason(),
                         TimeUnit.MILLISECONDS.toSeconds(clock.wallMs()),
-                        TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs() - begunNs),
-                        answer.output().text(),
-                        answer.output().error()));
+                        TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs() - startNs),
+                        result.output().text(),
+                        result.output().error()));
         interruptions.remove(run);
-        change(() -> schedule.finished(run, answer, now()));
-        processes.after(agent, call, answer);
+        updateSchedule(() -> schedule.finished(run, result, now()));
+        processes.after(agent, call, result);
     }
 
-    private AgentAnswer ask(Agent agent, AgentCall call, Interruption interruption) {
+    private AgentResult invokeAgent(Agent agent, AgentCall call, Interruption interruption) {
         try {
-            interruption.runsHere();
-            holds.before(agent, call);
+            interruption.attachThread();
+            heldResources.before(agent, call);
             processes.before(call);
             return agent.perform(call, interruption);
         } catch (InterruptedException ended) {
-            return AgentAnswer.failed("the operation was aborted");
+            return AgentResult.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {
-            return defect(call, defect);
+            return internalError(call, defect);
         } finally {
-            interruption.over();
+            interruption.detachThread();
         }
     }
 
     /** Reports the consequences of a result to the watchdog and returns the result, or a failure if reporting fails. */
-    private AgentAnswer trackResult(Agent agent, AgentCall call, AgentAnswer answer, boolean probe) {
+    private AgentResult trackResult(Agent agent, AgentCall call, AgentResult result, boolean probe) {
         try {
-            holds.after(agent, call, answer, probe);
-            return answer;
+            heldResources.after(agent, call, result, probe);
+            return result;
         } catch (RuntimeException | Error defect) {
-            return defect(call, defect);
+            return internalError(call, defect);
         }
     }
 
-    private static AgentAnswer defect(AgentCall call, Throwable defect) {
+    private static AgentResult internalError(AgentCall call, Throwable defect) {
         LOG.error("internal error in {} of {}", call.operation(), call.resource(), defect);
-        return AgentAnswer.failed("defect: " + defect);
+        return AgentResult.failed("defect: " + defect);
     }
 
     /** Aborts the running operations and starts no new ones. Resources are left running. */
@@ -359,13 +359,13 @@ public final class Executor implements Closeable {
             lock.unlock();
         }
         try {
-            dispatcher.join(STOP_PATIENCE_MS);
+            dispatcher.join(STOP_TIMEOUT_MS);
             operations.shutdown();
-            interruptions.values().forEach(each -> each.end(true));
-            if (!operations.awaitTermination(STOP_PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+            interruptions.values().forEach(each -> each.abort(true));
+            if (!operations.awaitTermination(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 LOG.warn("an agent does not end");
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
         processes.close();

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.cluster.watchdog.Hold;
+import io.aplomb.cluster.watchdog.LeasedResource;
 import java.util.Set;
 
 /** Listener for {@link Executor} events. Only {@link #held} may throw. */
@@ -11,13 +11,13 @@ public interface ExecutorListener {
     void result(OperationResult result);
 
     /** Called when this node has a resource or is about to start it, and when its emergency stop steps change. Runs on the operation's thread: the operation continues when this method returns and fails if it throws. */
-    void held(Hold hold);
+    void held(LeasedResource resource);
 
     /** Called when a resource on this node has fewer dependencies than before. No operation depends on the outcome. */
-    void eased(Hold hold);
+    void dependenciesReduced(LeasedResource resource);
 
     /** Called on an operation's thread once the exit of these processes will be detected immediately. */
-    default void follows(String resource, Set<Integer> processes) {}
+    default void processesWatched(String resource, Set<Integer> processes) {}
 
     /** Called on the operation's thread after a resource has stopped. */
     void released(String resource);

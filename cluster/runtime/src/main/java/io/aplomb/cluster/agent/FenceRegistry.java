@@ -6,7 +6,7 @@ import java.util.Map;
 public interface FenceRegistry {
 
     /** Registers a device. @param agent the fence agent, such as {@code fence_ipmilan} @param parameters the fence agent's parameters and Pacemaker's own, such as {@code pcmk_host_list} @throws InterruptedException if interrupted while waiting */
-    AgentAnswer register(String name, String agent, Map<String, String> parameters, long timeoutMs)
+    AgentResult register(String name, String agent, Map<String, String> parameters, long timeoutMs)
             throws InterruptedException;
 
     /** Removes a device. Does nothing if it is not registered. */
@@ -16,5 +16,5 @@ public interface FenceRegistry {
     boolean isRegistered(String name);
 
     /** Runs the fence agent to check that the device responds. */
-    AgentAnswer monitor(String name, long timeoutMs) throws InterruptedException;
+    AgentResult monitor(String name, long timeoutMs) throws InterruptedException;
 }

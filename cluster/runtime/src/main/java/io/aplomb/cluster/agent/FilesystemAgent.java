@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.OperationResult.Status;
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
@@ -19,99 +19,99 @@ import java.util.concurrent.TimeUnit;
 final class FilesystemAgent implements Agent {
 
     /** Time between SIGTERM and SIGKILL for processes that use the file system. */
-    private static final long ASK_MS = 2_000;
+    private static final long TERM_GRACE_MS = 2_000;
 
-    private static final long LOOK_AGAIN_MS = 50;
+    private static final long RETRY_INTERVAL_MS = 50;
     private static final int LEVEL_READ = 10;
     private static final int LEVEL_WRITE = 20;
 
-    private final AgentPlaces places;
+    private final AgentPaths paths;
 
-    FilesystemAgent(AgentPlaces places) {
-        this.places = places;
+    FilesystemAgent(AgentPaths paths) {
+        this.paths = paths;
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption)
+    public AgentResult perform(AgentCall call, Interruption interruption)
             throws InterruptedException {
         String directory = call.parameter("directory", "");
         String device = call.parameter("device", "");
         if (!directory.startsWith("/") || device.isEmpty()) {
             // A start with these parameters cannot have succeeded.
             return call.operation().equals("stop")
-                    ? AgentAnswer.of(Ocf.SUCCESS)
-                    : AgentAnswer.of(
+                    ? AgentResult.of(Ocf.SUCCESS)
+                    : AgentResult.of(
                             Ocf.NOT_CONFIGURED, "parameters device and directory are required");
         }
         try {
-            Path where = Path.of(directory);
+            Path mountPoint = Path.of(directory);
             return switch (call.operation()) {
-                case "start" -> start(call, device, where, interruption);
-                case "stop" -> stop(call, where, interruption);
-                case "monitor", "status" -> monitor(call, where);
-                case "validate-all" -> AgentAnswer.of(Ocf.SUCCESS);
-                default -> AgentAnswer.of(Ocf.UNIMPLEMENTED);
+                case "start" -> start(call, device, mountPoint, interruption);
+                case "stop" -> stop(call, mountPoint, interruption);
+                case "monitor", "status" -> monitor(call, mountPoint);
+                case "validate-all" -> AgentResult.of(Ocf.SUCCESS);
+                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
             };
         } catch (IOException failure) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
+            return AgentResult.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
         }
     }
 
-    private AgentAnswer start(
+    private AgentResult start(
             AgentCall call, String device, Path directory, Interruption interruption)
             throws IOException {
-        Optional<Mounts.Mount> there = Mounts.read().at(directory);
-        if (there.isPresent()) {
-            return there.get().source().equals(device) || !device.startsWith("/dev/")
-                    ? AgentAnswer.of(Ocf.SUCCESS)
-                    : AgentAnswer.of(
+        Optional<Mounts.Mount> existing = Mounts.read().at(directory);
+        if (existing.isPresent()) {
+            return existing.get().source().equals(device) || !device.startsWith("/dev/")
+                    ? AgentResult.of(Ocf.SUCCESS)
+                    : AgentResult.of(
                             Ocf.GENERIC_ERROR,
-                            there.get().source() + " is already mounted on " + directory);
+                            existing.get().source() + " is already mounted on " + directory);
         }
         if (device.startsWith("/") && !Files.exists(Path.of(device))) {
-            return AgentAnswer.of(Ocf.NOT_INSTALLED, device + " does not exist");
+            return AgentResult.of(Ocf.NOT_INSTALLED, device + " does not exist");
         }
         Files.createDirectories(directory);
-        List<String> words = new ArrayList<>(List.of("mount"));
-        call.parameter("fstype").ifPresent(type -> words.addAll(List.of("-t", type)));
-        call.parameter("options").ifPresent(options -> words.addAll(List.of("-o", options)));
-        words.addAll(List.of(device, directory.toString()));
-        return run(call, words, interruption);
+        List<String> arguments = new ArrayList<>(List.of("mount"));
+        call.parameter("fstype").ifPresent(type -> arguments.addAll(List.of("-t", type)));
+        call.parameter("options").ifPresent(options -> arguments.addAll(List.of("-o", options)));
+        arguments.addAll(List.of(device, directory.toString()));
+        return run(call, arguments, interruption);
     }
 
-    private AgentAnswer stop(AgentCall call, Path directory, Interruption interruption)
+    private AgentResult stop(AgentCall call, Path directory, Interruption interruption)
             throws IOException, InterruptedException {
         boolean kill = isKillingAllowed(call);
-        long askedNs = System.nanoTime();
-        boolean asked = false;
+        long startNs = System.nanoTime();
+        boolean signalled = false;
         while (true) {
             List<Mounts.Mount> below = Mounts.read().under(directory);
             if (below.isEmpty()) {
-                return AgentAnswer.of(Ocf.SUCCESS);
+                return AgentResult.of(Ocf.SUCCESS);
             }
             Path innermost = below.getLast().directory();
-            AgentAnswer answer = run(call, List.of("umount", innermost.toString()), interruption);
-            if (answer.rc() == Ocf.SUCCESS) {
+            AgentResult result = run(call, List.of("umount", innermost.toString()), interruption);
+            if (result.rc() == Ocf.SUCCESS) {
                 continue;
             }
             Set<Integer> users = Mounts.users(below.getLast());
-            if (!kill || interruption.isAsked()) {
-                return new AgentAnswer(
-                        answer.rc(),
+            if (!kill || interruption.isAbortRequested()) {
+                return new AgentResult(
+                        result.rc(),
                         Status.DONE,
-                        answer.exitReason() + "; in use by " + users,
-                        answer.output());
+                        result.exitReason() + "; in use by " + users,
+                        result.output());
             }
-            boolean patient = System.nanoTime() - askedNs < TimeUnit.MILLISECONDS.toNanos(ASK_MS);
-            if (!asked || !patient) {
+            boolean inGracePeriod = System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(TERM_GRACE_MS);
+            if (!signalled || !inGracePeriod) {
                 for (int pid : users) {
                     boolean _ =
                             Processes.signal(
-                                    pid, patient ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
+                                    pid, inGracePeriod ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
                 }
-                asked = true;
+                signalled = true;
             }
-            Thread.sleep(LOOK_AGAIN_MS);
+            Thread.sleep(RETRY_INTERVAL_MS);
         }
     }
 
@@ -121,31 +121,31 @@ final class FilesystemAgent implements Agent {
         return !Set.of("no", "false", "0", "off").contains(force);
     }
 
-    private AgentAnswer run(AgentCall call, List<String> words, Interruption interruption) {
-        Optional<Path> program = places.program(words.getFirst());
+    private AgentResult run(AgentCall call, List<String> arguments, Interruption interruption) {
+        Optional<Path> program = paths.program(arguments.getFirst());
         if (program.isEmpty()) {
-            return AgentAnswer.notInstalled("program not found: " + words.getFirst());
+            return AgentResult.notInstalled("program not found: " + arguments.getFirst());
         }
-        AgentAnswer answer =
-                ProgramRun.ask(
+        AgentResult result =
+                ProgramRun.runAsAgent(
                         ProgramAgent.command(
                                 program.get(),
-                                OcfEnvironment.common(places, call.resource()),
-                                words.subList(1, words.size()).toArray(String[]::new)),
+                                OcfEnvironment.common(paths, call.resource()),
+                                arguments.subList(1, arguments.size()).toArray(String[]::new)),
                         interruption);
-        if (answer.status() != Status.DONE || answer.rc() == 0) {
-            return answer;
+        if (result.status() != Status.DONE || result.rc() == 0) {
+            return result;
         }
-        return new AgentAnswer(
+        return new AgentResult(
                 Ocf.GENERIC_ERROR,
                 Status.DONE,
-                answer.output().error().lines().findFirst().orElse("").strip(),
-                answer.output());
+                result.output().error().lines().findFirst().orElse("").strip(),
+                result.output());
     }
 
-    private static AgentAnswer monitor(AgentCall call, Path directory) throws IOException {
+    private static AgentResult monitor(AgentCall call, Path directory) throws IOException {
         if (Mounts.read().at(directory).isEmpty()) {
-            return AgentAnswer.of(Ocf.NOT_RUNNING);
+            return AgentResult.of(Ocf.NOT_RUNNING);
         }
         int level = Integer.parseInt("0" + call.parameter("OCF_CHECK_LEVEL", "0").strip());
         if (level >= LEVEL_READ) {
@@ -164,11 +164,11 @@ final class FilesystemAgent implements Agent {
                             StandardOpenOption.WRITE,
                             StandardOpenOption.SYNC);
         }
-        return AgentAnswer.of(Ocf.SUCCESS);
+        return AgentResult.of(Ocf.SUCCESS);
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         String directory = call.parameter("directory", "");
         if (!directory.startsWith("/")) {
             return Optional.empty();
@@ -179,12 +179,12 @@ final class FilesystemAgent implements Agent {
                 "grep -qs -- \" $1 \" /proc/self/mountinfo || exit 0; umount -- \"$1\" && exit 0;"
                         + " fuser -skm -- \"$1\"; umount -- \"$1\"";
         return Optional.of(
-                new Relief(
+                new EmergencyStopPlan(
                         List.of(),
                         List.of(
-                                new Step.Command(
+                                new StopStep.Command(
                                         List.of("/bin/sh", "-c", script, "sh", directory),
-                                        OcfEnvironment.common(places, call.resource()),
+                                        OcfEnvironment.common(paths, call.resource()),
                                         call.timeoutMs())),
                         List.of()));
     }

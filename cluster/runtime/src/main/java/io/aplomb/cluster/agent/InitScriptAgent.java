@@ -16,35 +16,35 @@ final class InitScriptAgent implements Agent {
     private static final int STATUS_DEAD_WITH_LOCK_FILE = 2;
     private static final int STATUS_NOT_RUNNING = 3;
 
-    private final AgentPlaces places;
+    private final AgentPaths paths;
 
-    InitScriptAgent(AgentPlaces places) {
-        this.places = places;
+    InitScriptAgent(AgentPaths paths) {
+        this.paths = paths;
     }
 
     private Path script(AgentCall call) {
-        return places.initScripts().resolve(call.agent().type());
+        return paths.initScripts().resolve(call.agent().type());
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption) {
+    public AgentResult perform(AgentCall call, Interruption interruption) {
         Path script = script(call);
         if (!Files.isRegularFile(script)) {
-            return AgentAnswer.notInstalled("there is no init script " + script);
+            return AgentResult.notInstalled("there is no init script " + script);
         }
         boolean monitor = call.operation().equals("monitor");
-        AgentAnswer answer =
-                ProgramRun.ask(
+        AgentResult result =
+                ProgramRun.runAsAgent(
                         ProgramAgent.command(
                                 script,
-                                OcfEnvironment.common(places, call.resource()),
+                                OcfEnvironment.common(paths, call.resource()),
                                 monitor ? "status" : call.operation()),
                         interruption);
-        if (answer.status() != Status.DONE) {
-            return answer;
+        if (result.status() != Status.DONE) {
+            return result;
         }
-        int rc = monitor ? ofStatus(answer.rc()) : ofAction(answer.rc());
-        return new AgentAnswer(rc, Status.DONE, answer.exitReason(), answer.output());
+        int rc = monitor ? ofStatus(result.rc()) : ofAction(result.rc());
+        return new AgentResult(rc, Status.DONE, result.exitReason(), result.output());
     }
 
     /** Maps an exit code of {@code status} to an OCF code, as Pacemaker does. */
@@ -63,13 +63,13 @@ final class InitScriptAgent implements Agent {
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.of(
-                Relief.command(
-                        ProgramAgent.words(script(call), "stop"),
-                        OcfEnvironment.common(places, call.resource()),
+                EmergencyStopPlan.command(
+                        ProgramAgent.commandLine(script(call), "stop"),
+                        OcfEnvironment.common(paths, call.resource()),
                         call.timeoutMs(),
-                        OcfEnvironment.mark(places, call.resource())));
+                        OcfEnvironment.mark(paths, call.resource())));
     }
 
     @Override

@@ -13,12 +13,12 @@ final class Interruption {
 
     private @Nullable ChildProcess child;
     private @Nullable Thread thread;
-    private boolean asked;
+    private boolean abortRequested;
     private boolean forced;
 
     /** Aborts the operation. @param force whether to send SIGKILL instead of SIGTERM */
-    synchronized void end(boolean force) {
-        asked = true;
+    synchronized void abort(boolean force) {
+        abortRequested = true;
         forced |= force;
         if (child != null) {
             signal(child);
@@ -28,35 +28,35 @@ final class Interruption {
     }
 
     /** Registers the calling thread as the one to interrupt. */
-    synchronized void runsHere() {
+    synchronized void attachThread() {
         thread = Thread.currentThread();
-        if (asked) {
+        if (abortRequested) {
             thread.interrupt();
         }
     }
 
     /** Unregisters the calling thread and clears its interrupt status. */
-    synchronized void over() {
+    synchronized void detachThread() {
         thread = null;
         boolean _ = Thread.interrupted();
     }
 
     /** Registers the child process that the operation is waiting for. */
-    synchronized void waitsFor(ChildProcess program) {
+    synchronized void attachProcess(ChildProcess program) {
         child = program;
-        if (asked) {
+        if (abortRequested) {
             signal(program);
         }
     }
 
     /** Unregisters the child process. */
-    synchronized void waitsNoMore() {
+    synchronized void detachProcess() {
         child = null;
     }
 
     /** Returns whether an abort has been requested. */
-    synchronized boolean isAsked() {
-        return asked;
+    synchronized boolean isAbortRequested() {
+        return abortRequested;
     }
 
     private void signal(ChildProcess program) {

@@ -20,132 +20,132 @@ final class MainProcessWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MainProcessWatch.class);
 
     /** Number of polls while waiting for the parent to reap a process. A parent that takes longer is assumed to hang. */
-    private static final int PARENT_LOOKS = 6_000;
+    private static final int MAX_REAP_POLLS = 6_000;
 
-    private static final int SHORT_LOOKS = 5;
-    private static final long PARENT_LOOK_MS = 5;
+    private static final int EARLY_MONITOR_POLLS = 5;
+    private static final long REAP_POLL_MS = 5;
 
-    private final AgentPlaces places;
-    private final DeathWatch deaths;
+    private final AgentPaths paths;
+    private final ProcessExitWatcher exitWatcher;
     private final ExecutorListener listener;
-    private final Consumer<String> died;
+    private final Consumer<String> onExit;
 
     /** Resources whose processes have been identified, including those that have none. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
 
-    /** Creates a watch. @param died receives the resource name, usually on the watcher thread */
+    /** Creates a watch. @param onExit receives the resource name, usually on the watcher thread */
     MainProcessWatch(
-            AgentPlaces places,
-            DeathWatch deaths,
+            AgentPaths paths,
+            ProcessExitWatcher exitWatcher,
             ExecutorListener listener,
-            Consumer<String> died) {
-        this.places = places;
-        this.deaths = deaths;
+            Consumer<String> onExit) {
+        this.paths = paths;
+        this.exitWatcher = exitWatcher;
         this.listener = listener;
-        this.died = died;
+        this.onExit = onExit;
     }
 
     /** Stops watching a resource before an operation that may replace its processes. */
     void before(AgentCall call) {
         switch (call.operation()) {
             case "start", "stop", "promote", "demote", "migrate_from", "migrate_to" ->
-                    forget(call.resource());
+                    unwatch(call.resource());
             default -> {}
         }
     }
 
     /** Starts watching an active resource after an operation's result has been reported. */
-    void after(Agent agent, AgentCall call, AgentAnswer answer) {
+    void after(Agent agent, AgentCall call, AgentResult result) {
         switch (call.operation()) {
             case "start", "promote", "demote", "migrate_from", "monitor" -> {
                 if (agent.leavesProcesses()
-                        && Ocf.isActive(answer.rc())
+                        && Ocf.isActive(result.rc())
                         && known.add(call.resource())) {
-                    follow(agent, call);
+                    watch(agent, call);
                 }
             }
             default -> {}
         }
     }
 
-    private void forget(String resource) {
+    private void unwatch(String resource) {
         known.remove(resource);
-        deaths.forget(owner(resource));
+        exitWatcher.unwatch(owner(resource));
     }
 
     private static String owner(String resource) {
         return "main " + resource;
     }
 
-    private void follow(Agent agent, AgentCall call) {
+    private void watch(Agent agent, AgentCall call) {
         String resource = call.resource();
-        deaths.forget(owner(resource));
-        Map<Integer, ProcessStatus> marked = MarkedProcesses.of(places, resource);
-        Set<Integer> main = new HashSet<>(MarkedProcesses.roots(marked, Children.own()));
+        exitWatcher.unwatch(owner(resource));
+        Map<Integer, ProcessStatus> marked = MarkedProcesses.of(paths, resource);
+        Set<Integer> main = new HashSet<>(MarkedProcesses.roots(marked, Children.ownedPids()));
         main.addAll(agent.mainProcesses(call));
         for (int pid : main) {
-            Optional<ProcessStatus> seen =
+            Optional<ProcessStatus> status =
                     Optional.ofNullable(marked.get(pid)).or(() -> ProcessTable.running(pid));
-            seen.ifPresent(process -> follow(resource, process));
+            status.ifPresent(process -> watch(resource, process));
         }
         if (!main.isEmpty()) {
             LOG.debug("{}: processes {}", resource, main);
-            listener.follows(resource, main);
+            listener.processesWatched(resource, main);
         }
     }
 
-    private void follow(String resource, ProcessStatus seen) {
+    private void watch(String resource, ProcessStatus status) {
         try {
-            ProcessDescriptor process = ProcessDescriptor.open(seen.pid());
+            ProcessDescriptor process = ProcessDescriptor.open(status.pid());
             // The PID may have been reused since it was read.
-            if (ProcessTable.running(seen.pid()).filter(seen::isSame).isEmpty()) {
+            if (ProcessTable.running(status.pid()).filter(status::isSame).isEmpty()) {
                 process.close();
-                ended(resource, seen.pid());
+                handleExit(resource, status.pid());
                 return;
             }
-            deaths.watch(owner(resource), process, () -> ended(resource, seen.pid()));
+            exitWatcher.watch(owner(resource), process, () -> handleExit(resource, status.pid()));
         } catch (SystemCallException gone) {
-            ended(resource, seen.pid());
+            handleExit(resource, status.pid());
         }
     }
 
-    private void ended(String resource, int pid) {
+    private void handleExit(String resource, int pid) {
         try {
-            Orphans.forget(pid);
+            OrphanReaper.reapIfAdopted(pid);
         } catch (SystemCallException refused) {
             LOG.debug("process {}: {}", pid, refused.getMessage());
         }
         if (known.remove(resource)) {
             LOG.info("{}: process {} has exited; running the monitors now", resource, pid);
             if (ProcessTable.status(pid).isEmpty()) {
-                died.accept(resource);
+                onExit.accept(resource);
             } else {
-                Thread _ = Thread.ofVirtual().start(() -> awaitParent(resource, pid));
+                Thread _ = Thread.ofVirtual().start(() -> awaitReaped(resource, pid));
             }
         }
     }
 
     /** Waits for the parent to reap a dead process. Until then the PID stays in use, and an agent that tests it with {@code kill -0} considers it alive. This normally takes microseconds; if it takes longer, the monitors run both before and after the reaping. */
-    private void awaitParent(String resource, int pid) {
+    private void awaitReaped(String resource, int pid) {
         try {
-            for (int look = 0; look < PARENT_LOOKS; look++) {
+            for (int poll = 0; poll < MAX_REAP_POLLS; poll++) {
                 if (ProcessTable.status(pid).isEmpty()) {
-                    died.accept(resource);
+                    onExit.accept(resource);
                     return;
                 }
-                if (look == SHORT_LOOKS) {
-                    died.accept(resource);
+                if (poll == EARLY_MONITOR_POLLS) {
+                    onExit.accept(resource);
                 }
-                Thread.sleep(PARENT_LOOK_MS);
+                Thread.sleep(REAP_POLL_MS);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     @Override
     public void close() {
-        known.forEach(resource -> deaths.forget(owner(resource)));
+        known.forEach(resource -> exitWatcher.unwatch(owner(resource)));
         known.clear();
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
@@ -20,8 +20,8 @@ final class MarkedProcesses {
     private MarkedProcesses() {}
 
     /** Returns the processes of a resource on the given node, in one scan of /proc. */
-    static Map<Integer, ProcessStatus> of(AgentPlaces places, String resource) {
-        Step.Marked mark = OcfEnvironment.mark(places, resource);
+    static Map<Integer, ProcessStatus> of(AgentPaths paths, String resource) {
+        StopStep.Marked mark = OcfEnvironment.mark(paths, resource);
         return with(mark.first(), mark.second());
     }
 
@@ -32,7 +32,7 @@ final class MarkedProcesses {
             for (int pid : ProcessTable.pids()) {
                 List<String> environment = ProcessTable.environment(pid);
                 if (environment.contains(first) && environment.contains(second)) {
-                    ProcessTable.running(pid).ifPresent(kin -> found.put(pid, kin));
+                    ProcessTable.running(pid).ifPresent(process -> found.put(pid, process));
                 }
             }
         } catch (IOException unreadable) {
@@ -44,8 +44,8 @@ final class MarkedProcesses {
     /** Returns the processes whose parent is not in the set. These are the main processes of daemons, as opposed to their short-lived workers. @param sessions the sessions to exclude, which are those of agent programs still running */
     static Set<Integer> roots(Map<Integer, ProcessStatus> all, Set<Integer> sessions) {
         return all.values().stream()
-                .filter(kin -> !sessions.contains(kin.session()))
-                .filter(kin -> !all.containsKey(kin.parent()))
+                .filter(process -> !sessions.contains(process.session()))
+                .filter(process -> !all.containsKey(process.parent()))
                 .map(ProcessStatus::pid)
                 .collect(Collectors.toSet());
     }

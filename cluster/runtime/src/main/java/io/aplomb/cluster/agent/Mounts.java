@@ -93,18 +93,18 @@ record Mounts(List<Mount> all) {
     private static boolean uses(int pid, Path directory) {
         Path process = Path.of("/proc", Integer.toString(pid));
         for (String link : new String[] {"cwd", "root", "exe"}) {
-            if (leadsInto(process.resolve(link), directory)) {
+            if (pointsInto(process.resolve(link), directory)) {
                 return true;
             }
         }
-        return anyLeadsInto(process.resolve("fd"), directory)
-                || anyLeadsInto(process.resolve("map_files"), directory);
+        return anyPointsInto(process.resolve("fd"), directory)
+                || anyPointsInto(process.resolve("map_files"), directory);
     }
 
-    private static boolean anyLeadsInto(Path links, Path directory) {
+    private static boolean anyPointsInto(Path links, Path directory) {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(links)) {
             for (Path link : all) {
-                if (leadsInto(link, directory)) {
+                if (pointsInto(link, directory)) {
                     return true;
                 }
             }
@@ -114,7 +114,7 @@ record Mounts(List<Mount> all) {
         }
     }
 
-    private static boolean leadsInto(Path link, Path directory) {
+    private static boolean pointsInto(Path link, Path directory) {
         try {
             return Files.readSymbolicLink(link).startsWith(directory);
         } catch (IOException gone) {

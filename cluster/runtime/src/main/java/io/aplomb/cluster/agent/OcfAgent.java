@@ -1,7 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,43 +11,43 @@ import java.util.Set;
 /** Resource agents of class {@code ocf}: the programs under {@code /usr/lib/ocf/resource.d}. */
 final class OcfAgent implements Agent {
 
-    private final AgentPlaces places;
+    private final AgentPaths paths;
 
-    OcfAgent(AgentPlaces places) {
-        this.places = places;
+    OcfAgent(AgentPaths paths) {
+        this.paths = paths;
     }
 
     /** Returns the path of an agent's executable, without checking that it exists. */
-    static Path program(AgentPlaces places, AgentName name) {
+    static Path program(AgentPaths paths, AgentName name) {
         String provider = name.provider() == null ? "heartbeat" : name.provider();
-        return places.ocfRoot().resolve("resource.d").resolve(provider).resolve(name.type());
+        return paths.ocfRoot().resolve("resource.d").resolve(provider).resolve(name.type());
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption) {
-        Path program = program(places, call.agent());
+    public AgentResult perform(AgentCall call, Interruption interruption) {
+        Path program = program(paths, call.agent());
         if (!Files.isRegularFile(program)) {
-            return AgentAnswer.notInstalled("there is no agent " + program);
+            return AgentResult.notInstalled("there is no agent " + program);
         }
-        return ProgramRun.ask(
-                ProgramAgent.command(program, OcfEnvironment.of(places, call), call.operation()),
+        return ProgramRun.runAsAgent(
+                ProgramAgent.command(program, OcfEnvironment.of(paths, call), call.operation()),
                 interruption);
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.of(
-                new Relief(
+                new EmergencyStopPlan(
                         List.of(),
                         List.of(step(call, "stop")),
                         List.of(step(call, "demote")),
-                        List.of(OcfEnvironment.mark(places, call.resource()))));
+                        List.of(OcfEnvironment.mark(paths, call.resource()))));
     }
 
-    private Step step(AgentCall call, String operation) {
-        return new Step.Command(
-                ProgramAgent.words(program(places, call.agent()), operation),
-                OcfEnvironment.of(places, call.with(operation)),
+    private StopStep step(AgentCall call, String operation) {
+        return new StopStep.Command(
+                ProgramAgent.commandLine(program(paths, call.agent()), operation),
+                OcfEnvironment.of(paths, call.withOperation(operation)),
                 call.timeoutMs());
     }
 

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ final class OcfEnvironment {
     private OcfEnvironment() {}
 
     /** Returns the environment of every program run for a resource, regardless of agent class. */
-    static Map<String, String> common(AgentPlaces places, String resource) {
+    static Map<String, String> common(AgentPaths paths, String resource) {
         Map<String, String> environment = new TreeMap<>();
         for (String inherited : new String[] {"HOME", "USER", "LOGNAME"}) {
             String value = System.getenv(inherited);
@@ -30,22 +30,22 @@ final class OcfEnvironment {
                 environment.put(inherited, value);
             }
         }
-        environment.put("PATH", places.tools() + ":" + places.searchPath());
+        environment.put("PATH", paths.tools() + ":" + paths.searchPath());
         environment.put("SHELL", "/bin/sh");
-        environment.put(STATE, places.state().toString());
+        environment.put(STATE, paths.state().toString());
         environment.put(RESOURCE, resource);
         return environment;
     }
 
     /** Returns the environment entries that mark the processes of a resource. */
-    static Step.Marked mark(AgentPlaces places, String resource) {
-        return new Step.Marked(STATE + '=' + places.state(), RESOURCE + '=' + resource);
+    static StopStep.Marked mark(AgentPaths paths, String resource) {
+        return new StopStep.Marked(STATE + '=' + paths.state(), RESOURCE + '=' + resource);
     }
 
     /** Returns the environment of an OCF agent. */
-    static Map<String, String> of(AgentPlaces places, AgentCall call) {
-        Map<String, String> environment = common(places, call.resource());
-        environment.put("OCF_ROOT", places.ocfRoot().toString());
+    static Map<String, String> of(AgentPaths paths, AgentCall call) {
+        Map<String, String> environment = common(paths, call.resource());
+        environment.put("OCF_ROOT", paths.ocfRoot().toString());
         environment.put("OCF_RA_VERSION_MAJOR", "1");
         environment.put("OCF_RA_VERSION_MINOR", "1");
         environment.put("OCF_EXIT_REASON_PREFIX", EXIT_REASON_PREFIX);
@@ -58,9 +58,9 @@ final class OcfEnvironment {
         // No log destination is set, so agents log to standard error, which is kept with the
         // result.
         environment.put("HA_debug", "0");
-        environment.put("HA_RSCTMP", places.temporary().toString());
-        environment.put("HA_VARRUN", places.run().toString());
-        environment.put("HA_SBIN_DIR", places.tools().toString());
+        environment.put("HA_RSCTMP", paths.temporary().toString());
+        environment.put("HA_VARRUN", paths.run().toString());
+        environment.put("HA_SBIN_DIR", paths.tools().toString());
         environment.put("HA_cluster_type", "corosync");
         environment.put("HA_mcp", "true");
         environment.put("PCMK_cluster_type", "corosync");

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.controller.OperationOrder;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import java.util.ArrayDeque;
@@ -55,18 +55,18 @@ final class OperationSchedule {
     static final int JITTER_PARTS = 10;
 
     /** Minimum time between immediate monitors, so that a crash-looping process cannot make them run continuously. */
-    static final long STIMULUS_GAP_MS = 1_000;
+    static final long IMMEDIATE_MONITOR_GAP_MS = 1_000;
 
-    private static final Set<String> CHANGE_NOTHING =
+    private static final Set<String> READ_ONLY_OPERATIONS =
             Set.of("monitor", "notify", "meta-data", "validate-all", "status");
 
     private final LongUnaryOperator random;
-    private final Map<String, Lane> lanes = new LinkedHashMap<>();
+    private final Map<String, ResourceJobs> jobsByResource = new LinkedHashMap<>();
     private final Map<Long, Running> runs = new HashMap<>();
     private int limit;
     private long lastCallId;
     private long lastRun;
-    private long lastTicket;
+    private long lastSequence;
 
     /** Creates an empty schedule. @param random returns a number from 0 (inclusive) to its argument (exclusive), which is at least 1 @param limit the maximum number of concurrent runs, at least 1 @param firstCallId the call ID of the first request */
     OperationSchedule(LongUnaryOperator random, int limit, long firstCallId) {
@@ -77,42 +77,42 @@ final class OperationSchedule {
 
     /** Scheduling state of one request. */
     private static final class Job {
-        private final OperationOrder order;
+        private final OperationRequest request;
         private final long callId;
 
         /** Time of the next run. Valid only while the job waits outside the queue. */
         private long dueMs;
 
         private long queuedMs;
-        private long ticket;
-        private Place place = Place.WAITS;
+        private long sequence;
+        private JobState state = JobState.WAITING;
 
         /** Whether to run again as soon as the current run finishes. */
-        private boolean again;
+        private boolean rerun;
 
         private @Nullable Outcome reported;
 
-        Job(OperationOrder order, long callId, long dueMs) {
-            this.order = order;
+        Job(OperationRequest request, long callId, long dueMs) {
+            this.request = request;
             this.callId = callId;
             this.dueMs = dueMs;
         }
 
         boolean recurring() {
-            return order.intervalMs() > 0;
+            return request.intervalMs() > 0;
         }
 
         boolean is(String operation, long intervalMs) {
-            return order.intervalMs() == intervalMs && order.operation().equals(operation);
+            return request.intervalMs() == intervalMs && request.operation().equals(operation);
         }
     }
 
-    private enum Place {
+    private enum JobState {
         /** Waiting until it is due. */
-        WAITS,
+        WAITING,
         /** Waiting for earlier operations of its resource, or for a free slot. */
         QUEUED,
-        RUNS,
+        RUNNING,
         /** Still running, but cancelled or replaced. */
         ENDING
     }
@@ -121,11 +121,11 @@ final class OperationSchedule {
     private record Outcome(int rc, Status status, String exitReason) {}
 
     /** The jobs of one resource. */
-    private static final class Lane {
+    private static final class ResourceJobs {
         private final Deque<Job> queue = new ArrayDeque<>();
         private final List<Job> waiting = new ArrayList<>();
         private @Nullable Running running;
-        private long stimulatedMs = Long.MIN_VALUE / 2;
+        private long immediateMonitorMs = Long.MIN_VALUE / 2;
 
         boolean isEmpty() {
             return queue.isEmpty() && waiting.isEmpty() && running == null;
@@ -143,64 +143,64 @@ final class OperationSchedule {
 
     private static final class Running {
         private final long run;
-        private final Lane lane;
+        private final ResourceJobs resourceJobs;
         private final Job job;
-        private final Moment begun;
+        private final ClockReading startedAt;
 
         /** Time at which the next timeout step (terminate, then kill) is due. */
-        private long limitMs;
+        private long deadlineMs;
 
         private boolean timedOut;
         private boolean killed;
 
-        Running(long run, Lane lane, Job job, Moment begun) {
+        Running(long run, ResourceJobs resourceJobs, Job job, ClockReading startedAt) {
             this.run = run;
-            this.lane = lane;
+            this.resourceJobs = resourceJobs;
             this.job = job;
-            this.begun = begun;
-            this.limitMs = begun.ms() + timeoutMs(job.order);
+            this.startedAt = startedAt;
+            this.deadlineMs = startedAt.ms() + timeoutMs(job.request);
         }
     }
 
-    private static long timeoutMs(OperationOrder order) {
-        return order.timeoutMs() > 0 ? order.timeoutMs() : DEFAULT_TIMEOUT_MS;
+    private static long timeoutMs(OperationRequest request) {
+        return request.timeoutMs() > 0 ? request.timeoutMs() : DEFAULT_TIMEOUT_MS;
     }
 
     /** Submits a request. */
-    List<ScheduleEffect> submit(OperationOrder order, Moment now) {
+    List<ScheduleEffect> submit(OperationRequest request, ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
-        Lane lane = lanes.computeIfAbsent(order.resource(), _ -> new Lane());
-        if (order.intervalMs() > 0) {
-            replace(lane, order);
-        } else if (!CHANGE_NOTHING.contains(order.operation())) {
-            for (Job former : lane.all().filter(Job::recurring).toList()) {
-                end(lane, former, effects, now);
+        ResourceJobs resourceJobs = jobsByResource.computeIfAbsent(request.resource(), _ -> new ResourceJobs());
+        if (request.intervalMs() > 0) {
+            replace(resourceJobs, request);
+        } else if (!READ_ONLY_OPERATIONS.contains(request.operation())) {
+            for (Job former : resourceJobs.all().filter(Job::recurring).toList()) {
+                cancelJob(resourceJobs, former, effects, now);
             }
         }
-        Job job = new Job(order, ++lastCallId, now.ms() + order.startDelayMs());
+        Job job = new Job(request, ++lastCallId, now.ms() + request.startDelayMs());
         job.queuedMs = now.ms();
-        if (order.startDelayMs() > 0) {
-            lane.waiting.add(job);
+        if (request.startDelayMs() > 0) {
+            resourceJobs.waiting.add(job);
         } else {
-            queue(lane, job, now.ms());
+            queue(resourceJobs, job, now.ms());
         }
-        beginWhatMay(effects, now);
+        startEligible(effects, now);
         return effects;
     }
 
     /** Drops the job that a new request replaces. Its result is not reported, because the submitter waits for that of the new request. */
-    private static void replace(Lane lane, OperationOrder order) {
-        lane.all()
-                .filter(former -> former.is(order.operation(), order.intervalMs()))
+    private static void replace(ResourceJobs resourceJobs, OperationRequest request) {
+        resourceJobs.all()
+                .filter(former -> former.is(request.operation(), request.intervalMs()))
                 .toList()
                 .forEach(
                         former -> {
-                            lane.queue.remove(former);
-                            lane.waiting.remove(former);
-                            if (former.place == Place.RUNS) {
-                                former.place = Place.ENDING;
+                            resourceJobs.queue.remove(former);
+                            resourceJobs.waiting.remove(former);
+                            if (former.state == JobState.RUNNING) {
+                                former.state = JobState.ENDING;
                                 former.reported = null;
-                                former.again = false;
+                                former.rerun = false;
                             }
                         });
     }
@@ -210,37 +210,37 @@ final class OperationSchedule {
             String resource,
             String operation,
             long intervalMs,
-            Moment now,
+            ClockReading now,
             List<ScheduleEffect> effects) {
-        Lane lane = lanes.get(resource);
-        if (lane == null) {
+        ResourceJobs resourceJobs = jobsByResource.get(resource);
+        if (resourceJobs == null) {
             return false;
         }
         List<Job> found =
-                lane.all()
+                resourceJobs.all()
                         .filter(job -> job.is(operation, intervalMs))
-                        .filter(job -> job.recurring() || job.place != Place.RUNS)
-                        .filter(job -> job.place != Place.ENDING)
+                        .filter(job -> job.recurring() || job.state != JobState.RUNNING)
+                        .filter(job -> job.state != JobState.ENDING)
                         .toList();
-        found.forEach(job -> end(lane, job, effects, now));
-        dropIfEmpty(resource, lane);
+        found.forEach(job -> cancelJob(resourceJobs, job, effects, now));
+        dropIfEmpty(resource, resourceJobs);
         return !found.isEmpty();
     }
 
-    private void end(Lane lane, Job job, List<ScheduleEffect> effects, Moment now) {
-        Running running = lane.running;
+    private void cancelJob(ResourceJobs resourceJobs, Job job, List<ScheduleEffect> effects, ClockReading now) {
+        Running running = resourceJobs.running;
         if (running != null && running.job == job) {
-            if (job.place == Place.RUNS) {
-                job.place = Place.ENDING;
+            if (job.state == JobState.RUNNING) {
+                job.state = JobState.ENDING;
                 job.reported = CANCELLED;
-                effects.add(new ScheduleEffect.End(running.run, true));
+                effects.add(new ScheduleEffect.Abort(running.run, true));
                 running.killed = true;
-                running.limitMs = Long.MAX_VALUE;
+                running.deadlineMs = Long.MAX_VALUE;
             }
             return;
         }
-        lane.queue.remove(job);
-        lane.waiting.remove(job);
+        resourceJobs.queue.remove(job);
+        resourceJobs.waiting.remove(job);
         effects.add(
                 new ScheduleEffect.Report(
                         result(job, CANCELLED, now.ms() - job.queuedMs, 0, now.epochS())));
@@ -249,25 +249,25 @@ final class OperationSchedule {
     private static final Outcome CANCELLED = new Outcome(Ocf.UNKNOWN, Status.CANCELLED, "");
 
     /** Runs the recurring monitors of a resource now. A monitor that is already running may have missed the triggering event, so it runs once more. */
-    List<ScheduleEffect> stimulate(String resource, Moment now) {
+    List<ScheduleEffect> monitorNow(String resource, ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
-        Lane lane = lanes.get(resource);
-        if (lane == null) {
+        ResourceJobs resourceJobs = jobsByResource.get(resource);
+        if (resourceJobs == null) {
             return effects;
         }
         long atMs =
-                lane.stimulatedMs > now.ms()
-                        ? lane.stimulatedMs
-                        : Math.max(now.ms(), lane.stimulatedMs + STIMULUS_GAP_MS);
-        lane.stimulatedMs = atMs;
-        lane.all()
-                .filter(job -> job.recurring() && job.order.operation().equals("monitor"))
+                resourceJobs.immediateMonitorMs > now.ms()
+                        ? resourceJobs.immediateMonitorMs
+                        : Math.max(now.ms(), resourceJobs.immediateMonitorMs + IMMEDIATE_MONITOR_GAP_MS);
+        resourceJobs.immediateMonitorMs = atMs;
+        resourceJobs.all()
+                .filter(job -> job.recurring() && job.request.operation().equals("monitor"))
                 .toList()
                 .forEach(
                         job -> {
-                            switch (job.place) {
-                                case WAITS -> job.dueMs = Math.min(job.dueMs, atMs);
-                                case RUNS -> job.again = true;
+                            switch (job.state) {
+                                case WAITING -> job.dueMs = Math.min(job.dueMs, atMs);
+                                case RUNNING -> job.rerun = true;
                                 case QUEUED, ENDING -> {}
                             }
                         });
@@ -276,18 +276,18 @@ final class OperationSchedule {
     }
 
     /** Records that a run has finished. */
-    List<ScheduleEffect> finished(long run, AgentAnswer answer, Moment now) {
+    List<ScheduleEffect> finished(long run, AgentResult agentResult, ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         Running running = runs.remove(run);
         if (running == null) {
             throw new IllegalStateException("unknown run " + run);
         }
-        Lane lane = running.lane;
+        ResourceJobs resourceJobs = running.resourceJobs;
         Job job = running.job;
-        lane.running = null;
-        long executedMs = now.ms() - running.begun.ms();
-        long queuedMs = Math.max(0, running.begun.ms() - job.queuedMs);
-        if (job.place == Place.ENDING) {
+        resourceJobs.running = null;
+        long executedMs = now.ms() - running.startedAt.ms();
+        long queuedMs = Math.max(0, running.startedAt.ms() - job.queuedMs);
+        if (job.state == JobState.ENDING) {
             if (job.reported != null) { // cancelled, not replaced
                 effects.add(
                         new ScheduleEffect.Report(
@@ -296,10 +296,10 @@ final class OperationSchedule {
                                         CANCELLED,
                                         queuedMs,
                                         executedMs,
-                                        running.begun.epochS())));
+                                        running.startedAt.epochS())));
             }
         } else {
-            Outcome outcome = outcome(running, answer);
+            Outcome outcome = outcome(running, agentResult);
             if (!outcome.equals(job.reported)) {
                 job.reported = outcome;
                 effects.add(
@@ -309,37 +309,37 @@ final class OperationSchedule {
                                         outcome,
                                         queuedMs,
                                         executedMs,
-                                        running.begun.epochS())));
+                                        running.startedAt.epochS())));
             }
             if (job.recurring()) {
-                waitForNext(lane, job, now);
+                waitForNext(resourceJobs, job, now);
             }
         }
-        dropIfEmpty(job.order.resource(), lane);
+        dropIfEmpty(job.request.resource(), resourceJobs);
         effects.addAll(advance(now));
         return effects;
     }
 
-    private void waitForNext(Lane lane, Job job, Moment now) {
-        long interval = job.order.intervalMs();
+    private void waitForNext(ResourceJobs resourceJobs, Job job, ClockReading now) {
+        long interval = job.request.intervalMs();
         long jitterMs = random.applyAsLong(Math.max(1, interval / JITTER_PARTS));
-        job.place = Place.WAITS;
+        job.state = JobState.WAITING;
         job.dueMs =
-                job.again ? Math.max(now.ms(), lane.stimulatedMs) : now.ms() + interval + jitterMs;
-        job.again = false;
-        lane.waiting.add(job);
+                job.rerun ? Math.max(now.ms(), resourceJobs.immediateMonitorMs) : now.ms() + interval + jitterMs;
+        job.rerun = false;
+        resourceJobs.waiting.add(job);
     }
 
-    private static Outcome outcome(Running running, AgentAnswer answer) {
+    private static Outcome outcome(Running running, AgentResult agentResult) {
         if (running.timedOut) {
             return new Outcome(
-                    Ocf.GENERIC_ERROR, Status.TIMEOUT, tooLong(timeoutMs(running.job.order)));
+                    Ocf.GENERIC_ERROR, Status.TIMEOUT, timeoutReason(timeoutMs(running.job.request)));
         }
-        return new Outcome(answer.rc(), answer.status(), answer.exitReason());
+        return new Outcome(agentResult.rc(), agentResult.status(), agentResult.exitReason());
     }
 
     /** Returns Pacemaker's exit reason for a timeout. */
-    static String tooLong(long timeoutMs) {
+    static String timeoutReason(long timeoutMs) {
         return "Resource agent did not complete within "
                 + (timeoutMs % 1000 == 0 ? timeoutMs / 1000 + "s" : timeoutMs + "ms");
     }
@@ -347,7 +347,7 @@ final class OperationSchedule {
     private static OperationResult result(
             Job job, Outcome outcome, long queuedMs, long executedMs, long epochS) {
         return new OperationResult(
-                job.order,
+                job.request,
                 job.callId,
                 outcome.rc(),
                 outcome.status(),
@@ -359,60 +359,60 @@ final class OperationSchedule {
     }
 
     /** Handles expired timeouts and starts the operations that are due. */
-    List<ScheduleEffect> advance(Moment now) {
+    List<ScheduleEffect> advance(ClockReading now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         for (Running running : runs.values()) {
-            if (running.limitMs <= now.ms()) {
-                pressOn(running, effects, now);
+            if (running.deadlineMs <= now.ms()) {
+                escalateTimeout(running, effects, now);
             }
         }
-        for (Lane lane : lanes.values()) {
-            for (Job job : lane.waiting.stream().filter(job -> job.dueMs <= now.ms()).toList()) {
-                lane.waiting.remove(job);
-                queue(lane, job, now.ms());
+        for (ResourceJobs resourceJobs : jobsByResource.values()) {
+            for (Job job : resourceJobs.waiting.stream().filter(job -> job.dueMs <= now.ms()).toList()) {
+                resourceJobs.waiting.remove(job);
+                queue(resourceJobs, job, now.ms());
             }
         }
-        beginWhatMay(effects, now);
+        startEligible(effects, now);
         return effects;
     }
 
-    private static void pressOn(Running running, List<ScheduleEffect> effects, Moment now) {
-        effects.add(new ScheduleEffect.End(running.run, running.timedOut));
+    private static void escalateTimeout(Running running, List<ScheduleEffect> effects, ClockReading now) {
+        effects.add(new ScheduleEffect.Abort(running.run, running.timedOut));
         running.killed = running.timedOut;
-        running.limitMs = running.killed ? Long.MAX_VALUE : now.ms() + GRACE_MS;
+        running.deadlineMs = running.killed ? Long.MAX_VALUE : now.ms() + GRACE_MS;
         running.timedOut = true;
     }
 
-    private void queue(Lane lane, Job job, long nowMs) {
-        job.place = Place.QUEUED;
+    private void queue(ResourceJobs resourceJobs, Job job, long nowMs) {
+        job.state = JobState.QUEUED;
         job.queuedMs = nowMs;
-        job.ticket = ++lastTicket;
-        lane.queue.add(job);
+        job.sequence = ++lastSequence;
+        resourceJobs.queue.add(job);
     }
 
-    private void beginWhatMay(List<ScheduleEffect> effects, Moment now) {
+    private void startEligible(List<ScheduleEffect> effects, ClockReading now) {
         while (runs.size() < limit) {
-            Lane lane = next();
-            if (lane == null) {
+            ResourceJobs resourceJobs = next();
+            if (resourceJobs == null) {
                 return;
             }
-            Job job = lane.queue.remove();
-            job.place = Place.RUNS;
-            Running running = new Running(++lastRun, lane, job, now);
-            lane.running = running;
+            Job job = resourceJobs.queue.remove();
+            job.state = JobState.RUNNING;
+            Running running = new Running(++lastRun, resourceJobs, job, now);
+            resourceJobs.running = running;
             runs.put(running.run, running);
-            effects.add(new ScheduleEffect.Begin(running.run, job.order));
+            effects.add(new ScheduleEffect.Start(running.run, job.request));
         }
     }
 
     /** Returns the resource whose operation should start next: new requests before repetitions, then in arrival order. */
-    private @Nullable Lane next() {
-        Lane best = null;
+    private @Nullable ResourceJobs next() {
+        ResourceJobs best = null;
         Job first = null;
-        for (Lane lane : lanes.values()) {
-            Job head = lane.queue.peek();
-            if (head != null && lane.running == null && (first == null || before(head, first))) {
-                best = lane;
+        for (ResourceJobs resourceJobs : jobsByResource.values()) {
+            Job head = resourceJobs.queue.peek();
+            if (head != null && resourceJobs.running == null && (first == null || before(head, first))) {
+                best = resourceJobs;
                 first = head;
             }
         }
@@ -422,12 +422,12 @@ final class OperationSchedule {
     private static boolean before(Job one, Job other) {
         boolean repetition = one.reported != null;
         boolean otherRepetition = other.reported != null;
-        return repetition == otherRepetition ? one.ticket < other.ticket : otherRepetition;
+        return repetition == otherRepetition ? one.sequence < other.sequence : otherRepetition;
     }
 
-    private void dropIfEmpty(String resource, Lane lane) {
-        if (lane.isEmpty()) {
-            lanes.remove(resource, lane);
+    private void dropIfEmpty(String resource, ResourceJobs resourceJobs) {
+        if (resourceJobs.isEmpty()) {
+            jobsByResource.remove(resource, resourceJobs);
         }
     }
 
@@ -435,10 +435,10 @@ final class OperationSchedule {
     long nextDueMs() {
         long next = Long.MAX_VALUE;
         for (Running running : runs.values()) {
-            next = Math.min(next, running.limitMs);
+            next = Math.min(next, running.deadlineMs);
         }
-        for (Lane lane : lanes.values()) {
-            for (Job job : lane.waiting) {
+        for (ResourceJobs resourceJobs : jobsByResource.values()) {
+            for (Job job : resourceJobs.waiting) {
                 next = Math.min(next, job.dueMs);
             }
         }
@@ -446,28 +446,28 @@ final class OperationSchedule {
     }
 
     /** Sets the maximum number of concurrent runs. Runs in progress are not affected. */
-    List<ScheduleEffect> limit(int most, Moment now) {
-        limit = most;
+    List<ScheduleEffect> limit(int maxConcurrent, ClockReading now) {
+        limit = maxConcurrent;
         return advance(now);
     }
 
     /** Returns the requests that are currently running. */
-    List<OperationOrder> running() {
-        return runs.values().stream().map(running -> running.job.order).toList();
+    List<OperationRequest> running() {
+        return runs.values().stream().map(running -> running.job.request).toList();
     }
 
     /** Returns the recurring requests. */
-    List<OperationOrder> recurring() {
-        return lanes.values().stream()
-                .flatMap(Lane::all)
-                .filter(job -> job.recurring() && job.place != Place.ENDING)
-                .map(job -> job.order)
+    List<OperationRequest> recurring() {
+        return jobsByResource.values().stream()
+                .flatMap(ResourceJobs::all)
+                .filter(job -> job.recurring() && job.state != JobState.ENDING)
+                .map(job -> job.request)
                 .toList();
     }
 
     /** Returns whether a resource has no queued or running operation. Jobs that are not yet due do not count. */
     boolean isIdle(String resource) {
-        Lane lane = lanes.get(resource);
-        return lane == null || (lane.running == null && lane.queue.isEmpty());
+        ResourceJobs resourceJobs = jobsByResource.get(resource);
+        return resourceJobs == null || (resourceJobs.running == null && resourceJobs.queue.isEmpty());
     }
 }

@@ -12,7 +12,7 @@ public record PastRun(
         String output,
         String error) {
 
-    boolean saysTheSame(PastRun other) {
+    boolean hasSameResult(PastRun other) {
         return operation.equals(other.operation)
                 && intervalMs == other.intervalMs
                 && rc == other.rc
@@ -21,7 +21,7 @@ public record PastRun(
                 && error.equals(other.error);
     }
 
-    PastRun shortened(int characters) {
+    PastRun truncated(int characters) {
         return new PastRun(
                 resource,
                 operation,
@@ -30,11 +30,11 @@ public record PastRun(
                 exitReason,
                 ranAtS,
                 executedMs,
-                end(output, characters),
-                end(error, characters));
+                tail(output, characters),
+                tail(error, characters));
     }
 
-    private static String end(String text, int characters) {
+    private static String tail(String text, int characters) {
         return text.substring(Math.max(0, text.length() - characters));
     }
 }

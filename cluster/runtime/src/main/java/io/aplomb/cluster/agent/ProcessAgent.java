@@ -1,9 +1,9 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Command;
-import io.aplomb.linux.ChildProcess.End;
+import io.aplomb.linux.ChildProcess.Termination;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
@@ -24,39 +24,39 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Built-in agent for any {@link Foreground} program, including {@code aplomb:Process}. The program runs in its own session, survives the daemon and is found again after a daemon restart. A stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}). */
+/** Built-in agent for any {@link ForegroundProgram} program, including {@code aplomb:Process}. The program runs in its own session, survives the daemon and is found again after a daemon restart. A stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}). */
 final class ProcessAgent implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgent.class);
 
     /** A log file larger than this is rotated when the program starts. */
-    private static final long LOG_BYTES = 10 << 20;
+    private static final long MAX_LOG_BYTES = 10 << 20;
 
     /** The stop timeout divided by this number is reserved for killing. */
-    private static final int KILL_PART = 4;
+    private static final int KILL_TIME_DIVISOR = 4;
 
     private static final long KILL_MS = 2_000;
-    private static final long LOOK_AGAIN_MS = 20;
-    private static final long ASK_AGAIN_MS = 100;
+    private static final long KILL_POLL_MS = 20;
+    private static final long HEALTH_POLL_MS = 100;
     private static final long SETTLE_MS = 50;
 
-    private final AgentPlaces places;
-    private final DeathWatch deaths;
-    private final Foreground program;
+    private final AgentPaths paths;
+    private final ProcessExitWatcher exitWatcher;
+    private final ForegroundProgram program;
 
     /** The children that this process started, by resource. The next field holds their exit reasons. */
     private final Map<String, ChildProcess> children = new ConcurrentHashMap<>();
 
-    private final Map<String, String> ends = new ConcurrentHashMap<>();
+    private final Map<String, String> exitReasons = new ConcurrentHashMap<>();
 
-    ProcessAgent(AgentPlaces places, DeathWatch deaths, Foreground program) {
-        this.places = places;
-        this.deaths = deaths;
+    ProcessAgent(AgentPaths paths, ProcessExitWatcher exitWatcher, ForegroundProgram program) {
+        this.paths = paths;
+        this.exitWatcher = exitWatcher;
         this.program = program;
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption)
+    public AgentResult perform(AgentCall call, Interruption interruption)
             throws InterruptedException {
         try {
             return switch (call.operation()) {
@@ -65,26 +65,26 @@ final class ProcessAgent implements Agent {
                 case "monitor", "status" -> monitor(call, interruption);
                 case "validate-all" -> {
                     var _ = program.parameters(call);
-                    yield AgentAnswer.of(Ocf.SUCCESS);
+                    yield AgentResult.of(Ocf.SUCCESS);
                 }
-                default -> AgentAnswer.of(Ocf.UNIMPLEMENTED);
+                default -> AgentResult.of(Ocf.UNIMPLEMENTED);
             };
-        } catch (ProcessParameters.Refused refused) {
-            return AgentAnswer.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
+        } catch (ProcessParameters.InvalidParameterException refused) {
+            return AgentResult.of(Ocf.NOT_CONFIGURED, String.valueOf(refused.getMessage()));
         } catch (IOException failure) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
+            return AgentResult.of(Ocf.GENERIC_ERROR, String.valueOf(failure.getMessage()));
         }
     }
 
-    private AgentAnswer start(AgentCall call, Interruption interruption)
-            throws ProcessParameters.Refused, IOException, InterruptedException {
+    private AgentResult start(AgentCall call, Interruption interruption)
+            throws ProcessParameters.InvalidParameterException, IOException, InterruptedException {
         ProcessParameters wanted = program.parameters(call);
-        ProcessRecord record = new ProcessRecord(places, call.resource());
-        Optional<ProcessStatus> there = record.running();
-        if (there.isEmpty()) {
-            if (places.executable(wanted.words().getFirst()).isEmpty()) {
-                return AgentAnswer.of(
-                        Ocf.NOT_INSTALLED, wanted.words().getFirst() + " does not exist");
+        ProcessRecord record = new ProcessRecord(paths, call.resource());
+        Optional<ProcessStatus> existing = record.running();
+        if (existing.isEmpty()) {
+            if (paths.executable(wanted.command().getFirst()).isEmpty()) {
+                return AgentResult.of(
+                        Ocf.NOT_INSTALLED, wanted.command().getFirst() + " does not exist");
             }
             program.prepare(call, wanted);
             launch(call, wanted, record);
@@ -94,16 +94,16 @@ final class ProcessAgent implements Agent {
 
     private void launch(AgentCall call, ProcessParameters wanted, ProcessRecord record)
             throws IOException {
-        Map<String, String> environment = OcfEnvironment.common(places, call.resource());
+        Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
         environment.putAll(wanted.environment());
-        List<String> words = new ArrayList<>(become(wanted));
-        words.addAll(wanted.words());
-        String executable = places.executable(words.getFirst()).orElseThrow().toString();
+        List<String> arguments = new ArrayList<>(switchUserCommand(wanted));
+        arguments.addAll(wanted.command());
+        String executable = paths.executable(arguments.getFirst()).orElseThrow().toString();
         ChildProcess child =
                 ChildProcess.start(
                         new Command(
                                 executable,
-                                words,
+                                arguments,
                                 environment,
                                 wanted.directory(),
                                 log(call, wanted)));
@@ -112,30 +112,30 @@ final class ProcessAgent implements Agent {
             record.write(process.get());
             writePidFile(wanted, child.pid());
         }
-        forgetEnd(call.resource());
+        clearExitReason(call.resource());
         children.put(call.resource(), child);
-        deaths.watch(
+        exitWatcher.watch(
                 "child " + child.pid(),
                 ProcessDescriptor.open(child.pid()),
-                () -> noteEnd(call.resource()));
+                () -> recordExit(call.resource()));
     }
 
-    private synchronized void forgetEnd(String resource) {
-        noteEnd(resource);
-        String _ = ends.remove(resource);
+    private synchronized void clearExitReason(String resource) {
+        recordExit(resource);
+        String _ = exitReasons.remove(resource);
     }
 
     /** Reaps the resource's child process if it has exited, and records the exit reason. */
-    private synchronized void noteEnd(String resource) {
+    private synchronized void recordExit(String resource) {
         ChildProcess child = children.get(resource);
         if (child == null) {
             return;
         }
         try {
-            Optional<End> end = child.reap();
+            Optional<Termination> end = child.reap();
             if (end.isPresent()) {
                 LOG.info("{}: process {}: {}", resource, child.pid(), text(end.get()));
-                ends.put(resource, text(end.get()));
+                exitReasons.put(resource, text(end.get()));
                 children.remove(resource, child);
                 child.close();
             }
@@ -144,14 +144,14 @@ final class ProcessAgent implements Agent {
         }
     }
 
-    private static String text(End end) {
+    private static String text(Termination end) {
         return switch (end) {
-            case End.Exited(int status) -> "the process exited with status " + status;
-            case End.Signalled(int signal) -> "the process was terminated by signal " + signal;
+            case Termination.Exited(int status) -> "the process exited with status " + status;
+            case Termination.Signalled(int signal) -> "the process was terminated by signal " + signal;
         };
     }
 
-    private List<String> become(ProcessParameters wanted) {
+    private List<String> switchUserCommand(ProcessParameters wanted) {
         return wanted.user().isEmpty()
                 ? List.of()
                 : List.of(
@@ -167,12 +167,12 @@ final class ProcessAgent implements Agent {
     private String log(AgentCall call, ProcessParameters wanted) throws IOException {
         Path log =
                 wanted.log().isEmpty()
-                        ? places.state().resolve("agent-logs").resolve(call.resource() + ".log")
+                        ? paths.state().resolve("agent-logs").resolve(call.resource() + ".log")
                         : Path.of(wanted.log());
         if (log.getParent() != null) {
             Files.createDirectories(log.getParent());
         }
-        if (Files.isRegularFile(log) && Files.size(log) > LOG_BYTES) {
+        if (Files.isRegularFile(log) && Files.size(log) > MAX_LOG_BYTES) {
             Path _ =
                     Files.move(
                             log,
@@ -189,14 +189,14 @@ final class ProcessAgent implements Agent {
     }
 
     /** Waits until the program is healthy. Without a health check, it only has to survive a short settling time. */
-    private AgentAnswer awaitHealth(
+    private AgentResult awaitHealth(
             AgentCall call, ProcessParameters wanted, Interruption interruption)
-            throws IOException, ProcessParameters.Refused, InterruptedException {
-        Optional<ProcessStatus> process = new ProcessRecord(places, call.resource()).running();
-        if (process.isPresent() && !awaitEnd(process.get(), SETTLE_MS)) {
-            AgentAnswer health = program.health(call, wanted, interruption);
-            while (health.rc() != Ocf.SUCCESS && !awaitEnd(process.get(), ASK_AGAIN_MS)) {
-                if (interruption.isAsked()) {
+            throws IOException, ProcessParameters.InvalidParameterException, InterruptedException {
+        Optional<ProcessStatus> process = new ProcessRecord(paths, call.resource()).running();
+        if (process.isPresent() && !awaitExit(process.get(), SETTLE_MS)) {
+            AgentResult health = program.health(call, wanted, interruption);
+            while (health.rc() != Ocf.SUCCESS && !awaitExit(process.get(), HEALTH_POLL_MS)) {
+                if (interruption.isAbortRequested()) {
                     return health;
                 }
                 health = program.health(call, wanted, interruption);
@@ -205,16 +205,16 @@ final class ProcessAgent implements Agent {
                 return health;
             }
         }
-        return AgentAnswer.of(Ocf.GENERIC_ERROR, howItEnded(call));
+        return AgentResult.of(Ocf.GENERIC_ERROR, exitReason(call));
     }
 
-    private String howItEnded(AgentCall call) {
-        noteEnd(call.resource());
-        return ends.getOrDefault(call.resource(), "the process has exited");
+    private String exitReason(AgentCall call) {
+        recordExit(call.resource());
+        return exitReasons.getOrDefault(call.resource(), "the process has exited");
     }
 
     /** Waits for a process to exit, and returns false on timeout. */
-    private static boolean awaitEnd(ProcessStatus process, long limitMs)
+    private static boolean awaitExit(ProcessStatus process, long timeoutMs)
             throws SystemCallException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -224,7 +224,7 @@ final class ProcessAgent implements Agent {
             return isGone(process)
                     || !poller.await(
                                     List.of(descriptor.fd()),
-                                    TimeUnit.MILLISECONDS.toNanos(limitMs))
+                                    TimeUnit.MILLISECONDS.toNanos(timeoutMs))
                             .isEmpty();
         } catch (SystemCallException gone) {
             if (gone.errno() == SystemCallException.ESRCH) {
@@ -238,71 +238,71 @@ final class ProcessAgent implements Agent {
         return ProcessTable.running(process.pid()).filter(process::isSame).isEmpty();
     }
 
-    private AgentAnswer monitor(AgentCall call, Interruption interruption)
-            throws ProcessParameters.Refused {
-        if (new ProcessRecord(places, call.resource()).running().isPresent()) {
+    private AgentResult monitor(AgentCall call, Interruption interruption)
+            throws ProcessParameters.InvalidParameterException {
+        if (new ProcessRecord(paths, call.resource()).running().isPresent()) {
             return program.health(call, program.parameters(call), interruption);
         }
-        if (!MarkedProcesses.of(places, call.resource()).isEmpty()) {
-            return AgentAnswer.of(
-                    Ocf.GENERIC_ERROR, howItEnded(call) + " and left processes behind");
+        if (!MarkedProcesses.of(paths, call.resource()).isEmpty()) {
+            return AgentResult.of(
+                    Ocf.GENERIC_ERROR, exitReason(call) + " and left processes behind");
         }
-        noteEnd(call.resource());
-        return AgentAnswer.of(Ocf.NOT_RUNNING, ends.getOrDefault(call.resource(), ""));
+        recordExit(call.resource());
+        return AgentResult.of(Ocf.NOT_RUNNING, exitReasons.getOrDefault(call.resource(), ""));
     }
 
-    private AgentAnswer stop(AgentCall call)
-            throws ProcessParameters.Refused, IOException, InterruptedException {
-        ProcessRecord record = new ProcessRecord(places, call.resource());
+    private AgentResult stop(AgentCall call)
+            throws ProcessParameters.InvalidParameterException, IOException, InterruptedException {
+        ProcessRecord record = new ProcessRecord(paths, call.resource());
         Optional<ProcessStatus> main = record.running();
         if (main.isPresent()) {
             int signal = ProcessParameters.stopSignal(call);
-            long patienceMs = call.timeoutMs() - call.timeoutMs() / KILL_PART;
+            long graceTimeoutMs = call.timeoutMs() - call.timeoutMs() / KILL_TIME_DIVISOR;
             if (Processes.signal(main.get().pid(), signal)) {
-                boolean ended = awaitEnd(main.get(), patienceMs);
+                boolean ended = awaitExit(main.get(), graceTimeoutMs);
                 LOG.info("{}: {}", call.resource(), ended ? "ended" : "did not exit in time, killing it");
             }
         }
-        if (!killRest(call)) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, "some processes could not be killed");
+        if (!killRemaining(call)) {
+            return AgentResult.of(Ocf.GENERIC_ERROR, "some processes could not be killed");
         }
         record.delete();
-        return AgentAnswer.of(Ocf.SUCCESS);
+        return AgentResult.of(Ocf.SUCCESS);
     }
 
     /** Kills the remaining processes of the resource, and returns whether all are gone. */
-    private boolean killRest(AgentCall call) throws IOException, InterruptedException {
+    private boolean killRemaining(AgentCall call) throws IOException, InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MS);
-        Map<Integer, ProcessStatus> left = MarkedProcesses.of(places, call.resource());
-        while (!left.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-            for (int pid : left.keySet()) {
+        Map<Integer, ProcessStatus> remaining = MarkedProcesses.of(paths, call.resource());
+        while (!remaining.isEmpty() && System.nanoTime() - deadlineNs < 0) {
+            for (int pid : remaining.keySet()) {
                 boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
             }
-            Thread.sleep(LOOK_AGAIN_MS);
-            left = MarkedProcesses.of(places, call.resource());
+            Thread.sleep(KILL_POLL_MS);
+            remaining = MarkedProcesses.of(paths, call.resource());
         }
-        return left.isEmpty();
+        return remaining.isEmpty();
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
-        ProcessRecord record = new ProcessRecord(places, call.resource());
-        Step.Target target =
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
+        ProcessRecord record = new ProcessRecord(paths, call.resource());
+        StopStep.Target target =
                 record.running()
-                        .<Step.Target>map(main -> new Step.Session(main.pid(), main.startTicks()))
-                        .orElseGet(() -> new Step.PidFile(record.file().toString()));
-        long graceMs = call.timeoutMs() / KILL_PART;
+                        .<StopStep.Target>map(main -> new StopStep.Session(main.pid(), main.startTicks()))
+                        .orElseGet(() -> new StopStep.PidFile(record.file().toString()));
+        long graceMs = call.timeoutMs() / KILL_TIME_DIVISOR;
         return Optional.of(
-                new Relief(
+                new EmergencyStopPlan(
                         List.of(),
-                        List.of(new Step.Kill(target, graceMs, call.timeoutMs())),
+                        List.of(new StopStep.Kill(target, graceMs, call.timeoutMs())),
                         List.of(),
-                        List.of(target, OcfEnvironment.mark(places, call.resource()))));
+                        List.of(target, OcfEnvironment.mark(paths, call.resource()))));
     }
 
     @Override
     public Set<Integer> mainProcesses(AgentCall call) {
-        return new ProcessRecord(places, call.resource())
+        return new ProcessRecord(paths, call.resource())
                 .running()
                 .map(main -> Set.of(main.pid()))
                 .orElse(Set.of());

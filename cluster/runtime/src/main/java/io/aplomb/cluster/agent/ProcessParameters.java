@@ -1,14 +1,14 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.linux.Accounts;
+import io.aplomb.linux.UserDatabase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Parsed parameters of {@code aplomb:Process}. Immutable. @param words the command to run @param health a command whose exit status 0 means healthy, or empty for none @param user the user to run as, or empty for the daemon's user @param group the group to run as, or empty for the user's primary group @param environment variables added to the agent environment @param log the log file, or empty for one in the state directory @param pidFile a PID file for the agent to write, or empty for none */
+/** Parsed parameters of {@code aplomb:Process}. Immutable. @param command the command to run @param health a command whose exit status 0 means healthy, or empty for none @param user the user to run as, or empty for the daemon's user @param group the group to run as, or empty for the user's primary group @param environment variables added to the agent environment @param log the log file, or empty for one in the state directory @param pidFile a PID file for the agent to write, or empty for none */
 record ProcessParameters(
-        List<String> words,
+        List<String> command,
         List<String> health,
         String user,
         String group,
@@ -21,30 +21,30 @@ record ProcessParameters(
             Map.of("HUP", 1, "INT", 2, "QUIT", 3, "KILL", 9, "USR1", 10, "USR2", 12, "TERM", 15);
 
     ProcessParameters {
-        words = List.copyOf(words);
+        command = List.copyOf(command);
         health = List.copyOf(health);
         environment = Map.copyOf(environment);
     }
 
     /** Thrown when the configuration is invalid. */
-    static final class Refused extends Exception {
+    static final class InvalidParameterException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Refused(String message) {
+        InvalidParameterException(String message) {
             super(message);
         }
     }
 
-    static ProcessParameters of(AgentCall call) throws Refused {
-        List<String> words = CommandWords.of(call.parameter("command", ""));
-        if (words.isEmpty()) {
-            throw new Refused("parameter command is missing");
+    static ProcessParameters of(AgentCall call) throws InvalidParameterException {
+        List<String> command = CommandLineSplitter.of(call.parameter("command", ""));
+        if (command.isEmpty()) {
+            throw new InvalidParameterException("parameter command is missing");
         }
         int _ = stopSignal(call);
         String user = user(call);
         return new ProcessParameters(
-                words,
-                CommandWords.of(call.parameter("health", "")),
+                command,
+                CommandLineSplitter.of(call.parameter("health", "")),
                 user,
                 call.parameter("group", ""),
                 call.parameter("directory", "/"),
@@ -54,21 +54,21 @@ record ProcessParameters(
     }
 
     /** Returns the user to run as, or an empty string for the daemon's user. */
-    static String user(AgentCall call) throws Refused {
+    static String user(AgentCall call) throws InvalidParameterException {
         String user = call.parameter("user", "");
-        if (!user.isEmpty() && Accounts.user(user).isEmpty()) {
-            throw new Refused("there is no user " + user);
+        if (!user.isEmpty() && UserDatabase.user(user).isEmpty()) {
+            throw new InvalidParameterException("there is no user " + user);
         }
         return user;
     }
 
     /** Parses a list of NAME=value entries. */
-    static Map<String, String> environment(String text) throws Refused {
+    static Map<String, String> environment(String text) throws InvalidParameterException {
         Map<String, String> environment = new LinkedHashMap<>();
-        for (String entry : CommandWords.split(text)) {
+        for (String entry : CommandLineSplitter.split(text)) {
             int equal = entry.indexOf('=');
             if (equal <= 0) {
-                throw new Refused("environment: " + entry + " is not NAME=value");
+                throw new InvalidParameterException("environment: " + entry + " is not NAME=value");
             }
             environment.put(entry.substring(0, equal), entry.substring(equal + 1));
         }
@@ -76,17 +76,17 @@ record ProcessParameters(
     }
 
     /** Returns the number of the signal that asks the program to terminate. */
-    static int stopSignal(AgentCall call) throws Refused {
+    static int stopSignal(AgentCall call) throws InvalidParameterException {
         String name = call.parameter("stop_signal", "TERM").toUpperCase(Locale.ROOT);
         Integer signal = SIGNALS.get(name.startsWith("SIG") ? name.substring(3) : name);
         if (signal == null) {
-            throw new Refused("stop_signal: " + name + " is not one of " + SIGNALS.keySet());
+            throw new InvalidParameterException("stop_signal: " + name + " is not one of " + SIGNALS.keySet());
         }
         return signal;
     }
 
     /** Returns the ID of the user's primary group. */
     int userGroup() {
-        return Accounts.user(user).map(Accounts.User::group).orElseThrow();
+        return UserDatabase.user(user).map(UserDatabase.User::group).orElseThrow();
     }
 }

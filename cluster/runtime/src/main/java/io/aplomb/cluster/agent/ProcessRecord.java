@@ -14,8 +14,8 @@ final class ProcessRecord {
 
     private final Path file;
 
-    ProcessRecord(AgentPlaces places, String resource) {
-        this.file = places.run().resolve("aplomb-process").resolve(resource + ".pid");
+    ProcessRecord(AgentPaths paths, String resource) {
+        this.file = paths.run().resolve("aplomb-process").resolve(resource + ".pid");
     }
 
     Path file() {
@@ -32,16 +32,16 @@ final class ProcessRecord {
             long startTicks = Long.parseLong(lines.get(1));
             return ProcessTable.running(Integer.parseInt(lines.getFirst()))
                     .filter(now -> now.startTicks() == startTicks);
-        } catch (IOException | NumberFormatException none) {
+        } catch (IOException | NumberFormatException unreadable) {
             return Optional.empty();
         }
     }
 
     void write(ProcessStatus process) throws IOException {
         Files.createDirectories(file.getParent());
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(fresh, process.pid() + "\n" + process.startTicks() + "\n");
-        Path _ = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.writeString(temporary, process.pid() + "\n" + process.startTicks() + "\n");
+        Path _ = Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     void delete() throws IOException {

@@ -15,18 +15,18 @@ final class ProgramAgent {
     /** Names of the parameters with which agents specify a daemon's PID file. */
     private static final List<String> PID_FILES = List.of("pid", "pidfile", "pid_file", "PIDFILE");
 
-    private static final int LONGEST_NUMBER = 10;
+    private static final int PID_DIGITS_LIMIT = 10;
 
     private ProgramAgent() {}
 
-    static Command command(Path program, Map<String, String> environment, String... words) {
-        return new Command(program.toString(), words(program, words), environment, "/", null);
+    static Command command(Path program, Map<String, String> environment, String... arguments) {
+        return new Command(program.toString(), commandLine(program, arguments), environment, "/", null);
     }
 
-    static List<String> words(Path program, String... words) {
+    static List<String> commandLine(Path program, String... arguments) {
         List<String> all = new java.util.ArrayList<>();
         all.add(program.toString());
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         return all;
     }
 
@@ -45,12 +45,12 @@ final class ProgramAgent {
         try {
             String text = Files.readString(file).lines().findFirst().orElse("").strip();
             if (!text.isEmpty()
-                    && text.length() < LONGEST_NUMBER
+                    && text.length() < PID_DIGITS_LIMIT
                     && text.chars().allMatch(c -> c >= '0' && c <= '9')
                     && Integer.parseInt(text) > 1) {
                 pids.add(Integer.parseInt(text));
             }
-        } catch (IOException none) {
+        } catch (IOException unreadable) {
             // The daemon may write the file later, or never.
             return;
         }

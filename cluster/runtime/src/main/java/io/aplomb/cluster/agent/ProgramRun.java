@@ -1,10 +1,10 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.agent.AgentAnswer.Output;
+import io.aplomb.cluster.agent.AgentResult.Output;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Command;
-import io.aplomb.linux.ChildProcess.End;
+import io.aplomb.linux.ChildProcess.Termination;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
@@ -27,13 +27,13 @@ final class ProgramRun {
     private ProgramRun() {}
 
     /** Exit status and output of a finished run. */
-    record Ended(End end, Output output) {
+    record Completion(Termination end, Output output) {
 
         /** Returns the exit status or, as shells do, 128 plus the signal number. */
         int status() {
             return switch (end) {
-                case End.Exited(int status) -> status;
-                case End.Signalled(int signal) -> 128 + signal;
+                case Termination.Exited(int status) -> status;
+                case Termination.Signalled(int signal) -> 128 + signal;
             };
         }
     }
@@ -83,30 +83,30 @@ final class ProgramRun {
     }
 
     /** Runs a program and waits for it to exit. @param keptBytes the number of trailing bytes to keep of each output stream @throws SystemCallException if the program cannot be started */
-    static Ended run(Command command, Interruption interruption, int keptBytes)
+    static Completion run(Command command, Interruption interruption, int keptBytes)
             throws SystemCallException {
         try (Poller poller = Poller.open();
                 ChildProcess child = ChildProcess.start(command)) {
-            interruption.waitsFor(child);
+            interruption.attachProcess(child);
             try {
                 Tail output = new Tail(child.outputFd(), keptBytes);
                 Tail error = new Tail(child.errorFd(), keptBytes);
-                follow(poller, child, List.of(output, error));
-                if (interruption.isAsked()) {
+                readUntilExit(poller, child, List.of(output, error));
+                if (interruption.isAbortRequested()) {
                     boolean _ = child.signal(ChildProcess.SIGKILL);
                 }
-                End end = child.reap().orElseThrow();
+                Termination end = child.reap().orElseThrow();
                 boolean _ = output.read();
                 boolean _ = error.read();
-                return new Ended(end, new Output(output.text(), error.text()));
+                return new Completion(end, new Output(output.text(), error.text()));
             } finally {
-                interruption.waitsNoMore();
+                interruption.detachProcess();
             }
         }
     }
 
     /** Reads the output until the program exits. */
-    private static void follow(Poller poller, ChildProcess child, List<Tail> tails)
+    private static void readUntilExit(Poller poller, ChildProcess child, List<Tail> tails)
             throws SystemCallException {
         List<Tail> open = new ArrayList<>(tails);
         while (true) {
@@ -126,32 +126,32 @@ final class ProgramRun {
     }
 
     /** Runs a program as an agent. A failure to start it, or death by signal, is returned as a result too. */
-    static AgentAnswer ask(Command command, Interruption interruption) {
-        Ended ended;
+    static AgentResult runAsAgent(Command command, Interruption interruption) {
+        Completion ended;
         try {
             ended = run(command, interruption, KEPT_BYTES);
         } catch (SystemCallException refused) {
             return switch (refused.errno()) {
                 case SystemCallException.ENOENT ->
-                        AgentAnswer.notInstalled(command.executable() + " does not exist");
+                        AgentResult.notInstalled(command.executable() + " does not exist");
                 case EACCES ->
-                        new AgentAnswer(
+                        new AgentResult(
                                 Ocf.INSUFFICIENT_PRIVILEGES,
                                 Status.ERROR,
                                 command.executable() + " is not executable",
                                 Output.NONE);
-                default -> AgentAnswer.failed(String.valueOf(refused.getMessage()));
+                default -> AgentResult.failed(String.valueOf(refused.getMessage()));
             };
         }
         return switch (ended.end()) {
-            case End.Exited(int status) ->
-                    new AgentAnswer(
+            case Termination.Exited(int status) ->
+                    new AgentResult(
                             status,
                             Status.DONE,
                             exitReason(ended.output().error()).orElse(""),
                             ended.output());
-            case End.Signalled(int signal) ->
-                    new AgentAnswer(
+            case Termination.Signalled(int signal) ->
+                    new AgentResult(
                             Ocf.GENERIC_ERROR,
                             Status.ERROR,
                             "Process interrupted by signal " + signal,

@@ -6,27 +6,27 @@ import java.util.Set;
 /** Agents of class {@code service}: the systemd unit of that name if there is one, otherwise the init script. */
 final class ServiceAgent implements Agent {
 
-    private final UnitAgent units;
+    private final SystemdAgent units;
     private final InitScriptAgent scripts;
 
-    ServiceAgent(UnitAgent units, InitScriptAgent scripts) {
+    ServiceAgent(SystemdAgent units, InitScriptAgent scripts) {
         this.units = units;
         this.scripts = scripts;
     }
 
     private Agent of(AgentCall call, Interruption interruption) {
-        return units.has(call, interruption) ? units : scripts;
+        return units.hasUnit(call, interruption) ? units : scripts;
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption)
+    public AgentResult perform(AgentCall call, Interruption interruption)
             throws InterruptedException {
         return of(call, interruption).perform(call, interruption);
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
-        return of(call, new Interruption()).relief(call);
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
+        return of(call, new Interruption()).emergencyStopPlan(call);
     }
 
     @Override

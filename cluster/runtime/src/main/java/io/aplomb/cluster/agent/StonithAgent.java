@@ -14,7 +14,7 @@ final class StonithAgent implements Agent {
     }
 
     @Override
-    public AgentAnswer perform(AgentCall call, Interruption interruption)
+    public AgentResult perform(AgentCall call, Interruption interruption)
             throws InterruptedException {
         return switch (call.operation()) {
             case "start" -> {
@@ -26,18 +26,18 @@ final class StonithAgent implements Agent {
             }
             case "stop" -> {
                 devices.unregister(call.resource());
-                yield AgentAnswer.of(Ocf.SUCCESS);
+                yield AgentResult.of(Ocf.SUCCESS);
             }
             case "monitor", "status" ->
                     devices.isRegistered(call.resource())
                             ? devices.monitor(call.resource(), call.timeoutMs())
-                            : AgentAnswer.of(Ocf.NOT_RUNNING);
-            default -> AgentAnswer.of(Ocf.UNIMPLEMENTED);
+                            : AgentResult.of(Ocf.NOT_RUNNING);
+            default -> AgentResult.of(Ocf.UNIMPLEMENTED);
         };
     }
 
     @Override
-    public Optional<Relief> relief(AgentCall call) {
+    public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.empty();
     }
 

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.agent.Holds.Held;
+import io.aplomb.cluster.agent.HeldResources.HeldResource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,53 +17,53 @@ final class StopAll {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopAll.class);
 
-    private final List<Held> left;
+    private final List<HeldResource> remaining;
     private final Set<String> stopping = new HashSet<>();
-    private final CompletionService<Ended> ends;
-    private final Stop stop;
+    private final CompletionService<StopResult> completions;
+    private final StopAction stop;
 
     /** Action that stops one resource. */
-    interface Stop {
+    interface StopAction {
 
         /** Stops a resource, waits for completion and returns whether it succeeded. */
-        boolean of(Held held) throws InterruptedException;
+        boolean stop(HeldResource held) throws InterruptedException;
     }
 
-    private record Ended(Held held, boolean stopped) {}
+    private record StopResult(HeldResource held, boolean stopped) {}
 
-    StopAll(List<Held> all, ExecutorService threads, Stop stop) {
-        this.left = new ArrayList<>(all);
-        this.ends = new ExecutorCompletionService<>(threads);
+    StopAll(List<HeldResource> all, ExecutorService threads, StopAction stop) {
+        this.remaining = new ArrayList<>(all);
+        this.completions = new ExecutorCompletionService<>(threads);
         this.stop = stop;
     }
 
     /** Stops all resources and returns the names of those that could not be stopped. */
     List<String> run() throws InterruptedException {
         List<String> failed = new ArrayList<>();
-        while (!left.isEmpty()) {
-            for (Held next : ready()) {
+        while (!remaining.isEmpty()) {
+            for (HeldResource next : ready()) {
                 stopping.add(next.call().resource());
-                var _ = ends.submit(() -> new Ended(next, stop.of(next)));
+                var _ = completions.submit(() -> new StopResult(next, stop.stop(next)));
             }
             try {
-                Ended ended = ends.take().get();
-                left.remove(ended.held());
+                StopResult ended = completions.take().get();
+                remaining.remove(ended.held());
                 stopping.remove(ended.held().call().resource());
                 if (!ended.stopped()) {
                     failed.add(ended.held().call().resource());
                 }
             } catch (ExecutionException defect) {
                 LOG.error("internal error while stopping a resource", defect.getCause());
-                return left.stream().map(held -> held.call().resource()).toList();
+                return remaining.stream().map(held -> held.call().resource()).toList();
             }
         }
         return failed;
     }
 
-    private List<Held> ready() {
+    private List<HeldResource> ready() {
         Set<String> needed = new HashSet<>();
-        left.forEach(held -> needed.addAll(held.hold().needs()));
-        return left.stream()
+        remaining.forEach(held -> needed.addAll(held.leased().dependencies()));
+        return remaining.stream()
                 .filter(held -> !needed.contains(held.call().resource()))
                 .filter(held -> !stopping.contains(held.call().resource()))
                 .toList();

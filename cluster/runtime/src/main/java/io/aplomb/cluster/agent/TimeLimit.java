@@ -6,27 +6,27 @@ import java.util.concurrent.TimeUnit;
 final class TimeLimit implements AutoCloseable {
 
     private final Thread thread;
-    private volatile boolean over;
+    private volatile boolean expired;
 
-    TimeLimit(Interruption interruption, long limitMs) {
-        this.thread = Thread.ofVirtual().start(() -> await(interruption, limitMs));
+    TimeLimit(Interruption interruption, long timeoutMs) {
+        this.thread = Thread.ofVirtual().start(() -> await(interruption, timeoutMs));
     }
 
-    private void await(Interruption interruption, long limitMs) {
+    private void await(Interruption interruption, long timeoutMs) {
         try {
-            TimeUnit.MILLISECONDS.sleep(limitMs);
-            over = true;
-            interruption.end(false);
+            TimeUnit.MILLISECONDS.sleep(timeoutMs);
+            expired = true;
+            interruption.abort(false);
             TimeUnit.MILLISECONDS.sleep(OperationSchedule.GRACE_MS);
-            interruption.end(true);
-        } catch (InterruptedException inTime) {
+            interruption.abort(true);
+        } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Returns whether the timeout has expired. */
-    boolean isOver() {
-        return over;
+    boolean isExpired() {
+        return expired;
     }
 
     @Override

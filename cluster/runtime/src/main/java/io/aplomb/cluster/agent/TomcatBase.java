@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.linux.Accounts;
+import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The directories of one Tomcat instance (CATALINA_BASE). They are initialized once from the configuration in CATALINA_HOME. After that the operator may change them; only the context descriptor of the resource's application is rewritten. */
 final class TomcatBase {
 
-    private static final List<String> FOLDERS = List.of("conf", "logs", "temp", "webapps", "work");
+    private static final List<String> DIRECTORIES = List.of("conf", "logs", "temp", "webapps", "work");
 
     private TomcatBase() {}
 
@@ -21,17 +21,17 @@ final class TomcatBase {
     static void prepare(TomcatParameters wanted, String user) throws IOException {
         Path base = wanted.base();
         boolean isNew = !Files.exists(base.resolve("conf/server.xml"));
-        for (String folder : FOLDERS) {
-            Path _ = Files.createDirectories(base.resolve(folder));
+        for (String directory : DIRECTORIES) {
+            Path _ = Files.createDirectories(base.resolve(directory));
         }
         if (isNew) {
             copyConfiguration(wanted.home(), base);
         }
         if (wanted.war().isPresent()) {
-            describe(wanted, wanted.war().get());
+            writeContextDescriptor(wanted, wanted.war().get());
         }
         if (isNew && !user.isEmpty()) {
-            give(base, Accounts.user(user));
+            changeOwner(base, UserDatabase.user(user));
         }
     }
 
@@ -40,7 +40,7 @@ final class TomcatBase {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = base.resolve("conf").resolve(file.getFileName());
                 if (!file.endsWith("server.xml")) {
-                    copyOnce(file, copy);
+                    copyIfAbsent(file, copy);
                 }
             }
         }
@@ -53,21 +53,21 @@ final class TomcatBase {
         }
     }
 
-    private static void copyOnce(Path file, Path copy) throws IOException {
+    private static void copyIfAbsent(Path file, Path copy) throws IOException {
         try {
             Path _ = Files.copy(file, copy);
-        } catch (FileAlreadyExistsException kept) {
+        } catch (FileAlreadyExistsException exists) {
             // The operator has prepared the base, except for server.xml.
         }
     }
 
     /** Writes the application's context descriptor, whose file name encodes the context path. */
-    private static void describe(TomcatParameters wanted, Path war) throws IOException {
+    private static void writeContextDescriptor(TomcatParameters wanted, Path war) throws IOException {
         String name = wanted.context().isEmpty() ? "ROOT" : wanted.context().replace('/', '#');
-        Path folder = wanted.base().resolve("conf/Catalina/localhost");
-        Path _ = Files.createDirectories(folder);
+        Path directory = wanted.base().resolve("conf/Catalina/localhost");
+        Path _ = Files.createDirectories(directory);
         String text = "<Context docBase=\"" + escape(war.toString()) + "\"/>\n";
-        Path file = folder.resolve(name + ".xml");
+        Path file = directory.resolve(name + ".xml");
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             Path _ = Files.writeString(file, text);
         }
@@ -77,7 +77,7 @@ final class TomcatBase {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
-    private static void give(Path base, Optional<Accounts.User> owner) throws IOException {
+    private static void changeOwner(Path base, Optional<UserDatabase.User> owner) throws IOException {
         if (owner.isEmpty()) {
             return;
         }

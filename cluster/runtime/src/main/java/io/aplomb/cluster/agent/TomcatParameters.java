@@ -1,6 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.cluster.agent.ProcessParameters.Refused;
+import io.aplomb.cluster.agent.ProcessParameters.InvalidParameterException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,19 +34,19 @@ record TomcatParameters(
         javaOptions = List.copyOf(javaOptions);
     }
 
-    static TomcatParameters of(AgentPlaces places, AgentCall call) throws Refused {
-        Path home = path(call, "home").orElseThrow(() -> new Refused("parameter home is missing"));
-        Path usualBase =
-                places.state().resolve("tomcat").resolve(call.resource().replace(':', '-'));
+    static TomcatParameters of(AgentPaths paths, AgentCall call) throws InvalidParameterException {
+        Path home = path(call, "home").orElseThrow(() -> new InvalidParameterException("parameter home is missing"));
+        Path defaultBase =
+                paths.state().resolve("tomcat").resolve(call.resource().replace(':', '-'));
         Listener listener = new Listener(call.parameter("address", ALL_ADDRESSES), port(call));
         List<String> options = new ArrayList<>();
         options.add("-Daplomb.address=" + listener.address());
         options.add("-Daplomb.port=" + listener.port());
         options.add("-DjvmRoute=" + call.parameter("route", call.resource()));
-        options.addAll(CommandWords.split(call.parameter("java_opts", "")));
+        options.addAll(CommandLineSplitter.split(call.parameter("java_opts", "")));
         return new TomcatParameters(
                 home,
-                path(call, "base").orElse(usualBase),
+                path(call, "base").orElse(defaultBase),
                 listener,
                 path(call, "war"),
                 call.parameter("context", "").replaceAll("^/+|/+$", ""),
@@ -54,33 +54,33 @@ record TomcatParameters(
                 options);
     }
 
-    private static Optional<Path> path(AgentCall call, String name) throws Refused {
+    private static Optional<Path> path(AgentCall call, String name) throws InvalidParameterException {
         Optional<Path> path = call.parameter(name).map(Path::of);
         if (path.isPresent() && !path.get().isAbsolute()) {
-            throw new Refused(name + ": " + path.get() + " is not an absolute path");
+            throw new InvalidParameterException(name + ": " + path.get() + " is not an absolute path");
         }
         return path;
     }
 
-    private static int port(AgentCall call) throws Refused {
+    private static int port(AgentCall call) throws InvalidParameterException {
         String text = call.parameter("port", "8080");
         int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > HIGHEST_PORT) {
-            throw new Refused("port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
+            throw new InvalidParameterException("port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
         }
         return port;
     }
 
-    private static String health(AgentCall call) throws Refused {
+    private static String health(AgentCall call) throws InvalidParameterException {
         String path = call.parameter("health", "/");
         if (!path.startsWith("/") || path.chars().anyMatch(c -> c <= ' ')) {
-            throw new Refused("health: " + path + " is not a path such as /health");
+            throw new InvalidParameterException("health: " + path + " is not a path such as /health");
         }
         return path;
     }
 
     /** Returns the parameters that run {@code catalina.sh} as a foreground program. */
-    ProcessParameters process(AgentCall call) throws Refused {
+    ProcessParameters process(AgentCall call) throws InvalidParameterException {
         TreeMap<String, String> environment = new TreeMap<>();
         environment.put("JAVA_HOME", call.parameter("java_home", System.getProperty("java.home")));
         environment.put("CATALINA_HOME", home.toString());

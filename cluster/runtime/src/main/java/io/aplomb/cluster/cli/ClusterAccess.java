@@ -14,17 +14,17 @@ public interface ClusterAccess {
     Element cib() throws CommandFailure, InterruptedException;
 
     /** Returns the complete replicated state, of which {@link #cib} is a part. @throws CommandFailure if no node is running or the target is a file */
-    ClusterState agreed() throws CommandFailure, InterruptedException;
+    ClusterState committedState() throws CommandFailure, InterruptedException;
 
     /** Replaces the configuration. @param base the CIB on which the change is based; nothing is stored if the configuration has changed since @param changed the CIB with the new configuration @param comment a description for the history */
-    Stored store(Element base, Element changed, String comment)
+    StoreResult store(Element base, Element changed, String comment)
             throws CommandFailure, InterruptedException;
 
     /** Returns this machine's node. @throws CommandFailure if no node is running or the target is a file */
     ClusterNode node() throws CommandFailure;
 
     /** Result of storing a configuration. */
-    enum Stored {
+    enum StoreResult {
         DONE,
         /** The configuration was changed concurrently. Read it again and retry. */
         OUTDATED

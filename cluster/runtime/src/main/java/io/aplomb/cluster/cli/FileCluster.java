@@ -60,10 +60,10 @@ public final class FileCluster implements ClusterAccess {
     }
 
     @Override
-    public Stored store(Element base, Element changed, String comment) throws CommandFailure {
+    public StoreResult store(Element base, Element changed, String comment) throws CommandFailure {
         try {
             caller.writeFile(path, CibWriter.write(changed).getBytes(StandardCharsets.UTF_8));
-            return Stored.DONE;
+            return StoreResult.DONE;
         } catch (IOException unwritable) {
             throw CommandFailure.because(
                     "Unable to write '%s': %s".formatted(path, unwritable.getMessage()));
@@ -71,7 +71,7 @@ public final class FileCluster implements ClusterAccess {
     }
 
     @Override
-    public ClusterState agreed() throws CommandFailure {
+    public ClusterState committedState() throws CommandFailure {
         throw needsCluster();
     }
 

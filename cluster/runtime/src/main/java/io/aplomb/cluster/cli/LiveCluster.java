@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** Command target backed by the running cluster, accessed through this machine's node. */
 public final class LiveCluster implements ClusterAccess {
     /** Safety timeout that prevents a client from waiting forever. A node normally responds much sooner. */
-    private static final long LIMIT_S = 120;
+    private static final long TIMEOUT_S = 120;
 
     private final Supplier<Optional<ClusterNode>> node;
     private final String author;
@@ -54,14 +54,14 @@ public final class LiveCluster implements ClusterAccess {
 
     @Override
     public Element cib() throws CommandFailure, InterruptedException {
-        return agreed().cib();
+        return committedState().cib();
     }
 
     @Override
-    public ClusterState agreed() throws CommandFailure, InterruptedException {
+    public ClusterState committedState() throws CommandFailure, InterruptedException {
         ClusterNode running = node();
         try {
-            return await(running.settled());
+            return await(running.currentState());
         } catch (CommandFailure _) {
             warnings.accept(
                     ("Warning: the cluster does not respond: this is the state known to"
@@ -76,14 +76,14 @@ public final class LiveCluster implements ClusterAccess {
     public ClusterState state() throws CommandFailure, InterruptedException {
         ClusterNode running = node();
         try {
-            return await(running.settled());
+            return await(running.currentState());
         } catch (CommandFailure _) {
             return running.state();
         }
     }
 
     @Override
-    public Stored store(Element base, Element changed, String comment)
+    public StoreResult store(Element base, Element changed, String comment)
             throws CommandFailure, InterruptedException {
         String version = base.attribute("admin_epoch", "0") + '.' + base.attribute("epoch", "0");
         Reply reply =
@@ -96,12 +96,12 @@ public final class LiveCluster implements ClusterAccess {
                                                 comment,
                                                 clock.millis())));
         return switch (reply) {
-            case Reply.Accepted _ -> Stored.DONE;
+            case Reply.Accepted _ -> StoreResult.DONE;
             case Reply.Refused refused -> {
                 if (!version.equals(node().state().version())) {
-                    yield Stored.OUTDATED;
+                    yield StoreResult.OUTDATED;
                 }
-                throw CommandFailure.because(refused.why());
+                throw CommandFailure.because(refused.reason());
             }
         };
     }
@@ -110,15 +110,15 @@ public final class LiveCluster implements ClusterAccess {
     public static void submit(ClusterNode node, Command command)
             throws CommandFailure, InterruptedException {
         if (await(node.submit(command)) instanceof Reply.Refused refused) {
-            throw CommandFailure.because(refused.why());
+            throw CommandFailure.because(refused.reason());
         }
     }
 
     /** Waits for a result from the node. */
-    public static <T> T await(CompletableFuture<T> answer)
+    public static <T> T await(CompletableFuture<T> future)
             throws CommandFailure, InterruptedException {
         try {
-            return answer.get(LIMIT_S, TimeUnit.SECONDS);
+            return future.get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof UnavailableException unavailable) {
                 throw CommandFailure.because(String.valueOf(unavailable.getMessage()));

@@ -7,7 +7,7 @@ public interface Tool {
     int run(ToolCall call) throws CommandFailure, InterruptedException;
 
     /** Runs a program, prints any failure and returns the exit code. */
-    static int carryOut(Tool tool, ToolCall call) throws InterruptedException {
+    static int execute(Tool tool, ToolCall call) throws InterruptedException {
         try {
             return tool.run(call);
         } catch (CommandFailure failure) {

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.fenceagent;
 
-import io.aplomb.cluster.fence.FenceAnswer;
+import io.aplomb.cluster.fence.FenceAgentResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,7 +24,7 @@ public final class FenceAgents {
     private static final String PREFIX = "fence_";
 
     /** The directories in which distributions install fence agents. */
-    private static final List<Path> FOLDERS =
+    private static final List<Path> DIRECTORIES =
             List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"), Path.of("/sbin"));
 
     /** Environment of the agents. PCMK_service signals that the caller enforces the timeout, so the agents disable their own. */
@@ -38,26 +38,26 @@ public final class FenceAgents {
     private static final int OUTPUT_BYTES = 1 << 20;
 
     private static final int REASON_CHARACTERS = 300;
-    private static final long LAST_WORDS_MS = 1_000;
+    private static final long DRAIN_TIMEOUT_MS = 1_000;
 
-    private final List<Path> folders;
+    private final List<Path> directories;
 
-    /** Creates an instance. @param folders the directories to search for agents, in order */
-    public FenceAgents(List<Path> folders) {
-        this.folders = List.copyOf(folders);
+    /** Creates an instance. @param directories the directories to search for agents, in order */
+    public FenceAgents(List<Path> directories) {
+        this.directories = List.copyOf(directories);
     }
 
     /** Returns an instance that searches the distribution's directories. */
     public static FenceAgents ofThisMachine() {
-        return new FenceAgents(FOLDERS);
+        return new FenceAgents(DIRECTORIES);
     }
 
     /** Returns the names of all installed agents, sorted. */
     public List<String> names() throws IOException {
         TreeSet<String> names = new TreeSet<>();
-        for (Path folder : folders) {
-            if (Files.isDirectory(folder)) {
-                try (var files = Files.newDirectoryStream(folder, PREFIX + "*")) {
+        for (Path directory : directories) {
+            if (Files.isDirectory(directory)) {
+                try (var files = Files.newDirectoryStream(directory, PREFIX + "*")) {
                     for (Path file : files) {
                         if (Files.isExecutable(file)) {
                             names.add(file.getFileName().toString());
@@ -70,7 +70,7 @@ public final class FenceAgents {
     }
 
     /** Runs an agent and waits for it to exit. @param arguments the parameters, which must not contain line breaks @param timeoutMs the time after which the agent and its descendants are killed */
-    public FenceAnswer run(String agent, Map<String, String> arguments, long timeoutMs)
+    public FenceAgentResult run(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         Optional<Path> program = find(agent);
         if (program.isEmpty()) {
@@ -99,21 +99,21 @@ public final class FenceAgents {
         if (!agent.startsWith(PREFIX) || agent.indexOf('/') >= 0) {
             return Optional.empty();
         }
-        return folders.stream()
-                .map(folder -> folder.resolve(agent))
+        return directories.stream()
+                .map(directory -> directory.resolve(agent))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    private static FenceAnswer failure(String reason) {
-        return new FenceAnswer(NO_SUCH_PROGRAM, false, "", reason);
+    private static FenceAgentResult failure(String reason) {
+        return new FenceAgentResult(NO_SUCH_PROGRAM, false, "", reason);
     }
 
-    private static FenceAnswer run(Process process, String input, long timeoutMs)
+    private static FenceAgentResult run(Process process, String input, long timeoutMs)
             throws InterruptedException {
         try {
             CompletableFuture<String> output = read(process.getInputStream());
-            CompletableFuture<String> complaints = read(process.getErrorStream());
+            CompletableFuture<String> errors = read(process.getErrorStream());
             Thread _ = Thread.ofVirtual().start(() -> write(process, input));
             boolean ended = process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
             if (!ended) {
@@ -121,9 +121,9 @@ public final class FenceAgents {
             }
             int status = ended ? process.exitValue() : 1;
             // Background processes of the agent may keep its output open, so wait only briefly.
-            String printed = now(output);
-            String reason = status == 0 ? "" : reason(now(complaints));
-            return new FenceAnswer(status, !ended, printed, reason);
+            String printed = awaitBriefly(output);
+            String reason = status == 0 ? "" : reason(awaitBriefly(errors));
+            return new FenceAgentResult(status, !ended, printed, reason);
         } finally {
             kill(process);
         }
@@ -135,13 +135,13 @@ public final class FenceAgents {
             process.destroyForcibly();
             Process _ =
                     process.onExit()
-                            .completeOnTimeout(process, LAST_WORDS_MS, TimeUnit.MILLISECONDS)
+                            .completeOnTimeout(process, DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                             .join();
         }
     }
 
-    private static String now(CompletableFuture<String> text) {
-        return text.completeOnTimeout("", LAST_WORDS_MS, TimeUnit.MILLISECONDS).join();
+    private static String awaitBriefly(CompletableFuture<String> text) {
+        return text.completeOnTimeout("", DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
     }
 
     private static CompletableFuture<String> read(InputStream from) {
@@ -172,9 +172,9 @@ public final class FenceAgents {
     }
 
     /** Joins the last lines of standard error into a single line. */
-    private static String reason(String complaints) {
+    private static String reason(String errors) {
         List<String> lines = new ArrayList<>();
-        complaints.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(lines::add);
+        errors.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(lines::add);
         String all = String.join("; ", lines);
         return all.length() <= REASON_CHARACTERS
                 ? all

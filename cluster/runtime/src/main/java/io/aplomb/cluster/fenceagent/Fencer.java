@@ -1,14 +1,14 @@
 package io.aplomb.cluster.fenceagent;
 
 import io.aplomb.cluster.controller.FencingRecord;
-import io.aplomb.cluster.fence.FenceAnswer;
+import io.aplomb.cluster.fence.FenceAgentResult;
 import io.aplomb.cluster.fence.FenceConfiguration;
 import io.aplomb.cluster.fence.FenceCore;
 import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceEffect;
 import io.aplomb.cluster.fence.FenceInput;
 import io.aplomb.cluster.fence.FenceMetadata;
-import io.aplomb.cluster.fence.FenceOrder;
+import io.aplomb.cluster.fence.FenceRequest;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,32 +35,32 @@ public final class Fencer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
 
     /** Timeout for a metadata query, which does not contact the device. */
-    private static final long METADATA_MS = 30_000;
+    private static final long METADATA_TIMEOUT_MS = 30_000;
 
     /** Shutdown timeout for work in progress. It exceeds the time that a killed process needs to exit. */
-    private static final long LAST_MS = 5_000;
+    private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
 
     private final String self;
     private final FenceAgents agents;
     private final FenceCore core;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final ScheduledExecutorService thread;
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<String, CompletableFuture<FencingRecord>> orders = new ConcurrentHashMap<>();
-    private final Map<String, CompletableFuture<FenceAnswer>> questions = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<FencingRecord>> fenceRequests = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<FenceAgentResult>> monitorRequests = new ConcurrentHashMap<>();
     private final Set<Thread> running = ConcurrentHashMap.newKeySet();
-    private volatile List<FenceOrder> pending = List.of();
+    private volatile List<FenceRequest> pending = List.of();
 
     // Confined to the decision thread.
     private final Map<Long, Thread> runs = new HashMap<>();
     private @Nullable Future<?> timer;
 
     /** Creates a fencer. @param self the name of this node */
-    public Fencer(String self, FenceAgents agents, RandomGenerator chance) {
+    public Fencer(String self, FenceAgents agents, RandomGenerator random) {
         this.self = self;
         this.agents = agents;
         this.core = new FenceCore(self);
-        this.chance = chance;
+        this.random = random;
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("fencer").factory());
@@ -75,10 +75,10 @@ public final class Fencer implements Closeable {
     public CompletableFuture<FencingRecord> fence(
             String target, String action, Duration timeout, Duration delay) {
         String id = Long.toString(numbers.incrementAndGet());
-        FenceOrder order = new FenceOrder(id, target, action, timeout.toMillis(), delay.toMillis());
+        FenceRequest request = new FenceRequest(id, target, action, timeout.toMillis(), delay.toMillis());
         CompletableFuture<FencingRecord> done = new CompletableFuture<>();
-        orders.put(id, done);
-        input(new FenceInput.Ordered(order, chance.nextDouble()));
+        fenceRequests.put(id, done);
+        input(new FenceInput.FenceRequested(request, random.nextDouble()));
         return done;
     }
 
@@ -88,7 +88,7 @@ public final class Fencer implements Closeable {
     }
 
     /** Returns the requests in progress. */
-    public List<FenceOrder> pending() {
+    public List<FenceRequest> pending() {
         return pending;
     }
 
@@ -103,30 +103,30 @@ public final class Fencer implements Closeable {
     }
 
     /** Checks that a device works. @return a future that completes with the agent's result, never exceptionally, or is cancelled when the fencer closes */
-    public CompletableFuture<FenceAnswer> monitor(String name, Duration timeout) {
+    public CompletableFuture<FenceAgentResult> monitor(String name, Duration timeout) {
         String id = Long.toString(numbers.incrementAndGet());
-        CompletableFuture<FenceAnswer> done = new CompletableFuture<>();
-        questions.put(id, done);
-        input(new FenceInput.Asked(id, name, timeout.toMillis()));
+        CompletableFuture<FenceAgentResult> done = new CompletableFuture<>();
+        monitorRequests.put(id, done);
+        input(new FenceInput.MonitorRequested(id, name, timeout.toMillis()));
         return done;
     }
 
     private void input(FenceInput input) {
         try {
-            thread.execute(() -> take(input));
+            thread.execute(() -> process(input));
         } catch (RejectedExecutionException closed) {
-            giveUp();
+            cancelPending();
         }
     }
 
-    private void take(FenceInput input) {
+    private void process(FenceInput input) {
         try {
             List<FenceEffect> effects = core.on(input, System.nanoTime());
             pending = core.pending();
-            effects.forEach(this::carryOut);
+            effects.forEach(this::apply);
             schedule();
-        } catch (RuntimeException fault) {
-            LOG.error("{}", input, fault);
+        } catch (RuntimeException failure) {
+            LOG.error("{}", input, failure);
         }
     }
 
@@ -140,18 +140,18 @@ public final class Fencer implements Closeable {
             long inNs = Math.max(0, dueNs - System.nanoTime());
             timer =
                     thread.schedule(
-                            () -> take(new FenceInput.TimeCame()), inNs, TimeUnit.NANOSECONDS);
+                            () -> process(new FenceInput.Tick()), inNs, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void carryOut(FenceEffect effect) {
+    private void apply(FenceEffect effect) {
         switch (effect) {
             case FenceEffect.Describe(String agent) -> {
                 Thread describing = Thread.ofVirtual().name(agent).unstarted(() -> describe(agent));
                 running.add(describing);
                 describing.start();
             }
-            case FenceEffect.Run run -> begin(run);
+            case FenceEffect.Run run -> startRun(run);
             case FenceEffect.Abort(long run) -> {
                 Thread aborted = runs.remove(run);
                 if (aborted != null) {
@@ -159,8 +159,8 @@ public final class Fencer implements Closeable {
                 }
             }
             case FenceEffect.Finished finished -> finished(finished);
-            case FenceEffect.Answered(String id, FenceAnswer answer) -> {
-                CompletableFuture<FenceAnswer> waiting = questions.remove(id);
+            case FenceEffect.MonitorFinished(String id, FenceAgentResult answer) -> {
+                CompletableFuture<FenceAgentResult> waiting = monitorRequests.remove(id);
                 if (waiting != null) {
                     waiting.complete(answer);
                 }
@@ -168,7 +168,7 @@ public final class Fencer implements Closeable {
         }
     }
 
-    private void begin(FenceEffect.Run run) {
+    private void startRun(FenceEffect.Run run) {
         LOG.info("{}: running {} with {}", run.device(), run.arguments().get("action"), run.agent());
         Thread agent = Thread.ofVirtual().name(run.agent()).unstarted(() -> run(run));
         runs.put(run.run(), agent);
@@ -178,11 +178,11 @@ public final class Fencer implements Closeable {
 
     private void run(FenceEffect.Run run) {
         try {
-            FenceAnswer answer = ask(run.agent(), run.arguments(), run.timeoutMs());
+            FenceAgentResult answer = runAgent(run.agent(), run.arguments(), run.timeoutMs());
             thread.execute(
                     () -> {
                         runs.remove(run.run());
-                        take(new FenceInput.Ended(run.run(), answer));
+                        process(new FenceInput.Ended(run.run(), answer));
                     });
         } catch (InterruptedException | RejectedExecutionException aborted) {
             // The result is no longer needed.
@@ -193,30 +193,30 @@ public final class Fencer implements Closeable {
     }
 
     /** Runs an agent and converts any unexpected exception into a result, so that the requester always gets one. */
-    private FenceAnswer ask(String agent, Map<String, String> arguments, long timeoutMs)
+    private FenceAgentResult runAgent(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         try {
             return agents.run(agent, arguments, timeoutMs);
         } catch (RuntimeException | Error defect) {
             LOG.error("{}", agent, defect);
-            return new FenceAnswer(1, false, "", "defect: " + defect);
+            return new FenceAgentResult(1, false, "", "defect: " + defect);
         }
     }
 
     private void describe(String agent) {
         try {
-            FenceAnswer answer = ask(agent, Map.of("action", "metadata"), METADATA_MS);
+            FenceAgentResult answer = runAgent(agent, Map.of("action", "metadata"), METADATA_TIMEOUT_MS);
             Optional<FenceMetadata> metadata = Optional.empty();
             boolean absent = answer.status() == FenceAgents.NO_SUCH_PROGRAM;
-            String why = absent ? answer.reason() : answer.text();
+            String reason = absent ? answer.reason() : answer.text();
             if (answer.succeeded()) {
                 try {
                     metadata = Optional.of(FenceMetadata.parse(answer.output()));
-                } catch (IllegalArgumentException none) {
-                    why = agent + ": " + none.getMessage();
+                } catch (IllegalArgumentException invalid) {
+                    reason = agent + ": " + invalid.getMessage();
                 }
             }
-            input(new FenceInput.Described(agent, metadata, why));
+            input(new FenceInput.Described(agent, metadata, reason));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } finally {
@@ -225,11 +225,11 @@ public final class Fencer implements Closeable {
     }
 
     private void finished(FenceEffect.Finished finished) {
-        FenceOrder order = finished.order();
+        FenceRequest request = finished.request();
         FencingRecord record =
                 new FencingRecord(
-                        order.target(),
-                        order.action(),
+                        request.target(),
+                        request.action(),
                         finished.devices(),
                         self,
                         finished.succeeded(),
@@ -240,7 +240,7 @@ public final class Fencer implements Closeable {
         } else {
             LOG.error("{} of {} failed: {}", record.action(), record.target(), record.detail());
         }
-        CompletableFuture<FencingRecord> waiting = orders.remove(order.id());
+        CompletableFuture<FencingRecord> waiting = fenceRequests.remove(request.id());
         if (waiting != null) {
             waiting.complete(record);
         }
@@ -250,20 +250,20 @@ public final class Fencer implements Closeable {
     @Override
     public void close() {
         thread.shutdown();
-        giveUp();
+        cancelPending();
         try {
-            boolean _ = thread.awaitTermination(LAST_MS, TimeUnit.MILLISECONDS);
+            boolean _ = thread.awaitTermination(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             for (Thread each : running) {
                 each.interrupt();
-                each.join(LAST_MS);
+                each.join(SHUTDOWN_TIMEOUT_MS);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void giveUp() {
-        orders.values().forEach(one -> one.cancel(false));
-        questions.values().forEach(one -> one.cancel(false));
+    private void cancelPending() {
+        fenceRequests.values().forEach(one -> one.cancel(false));
+        monitorRequests.values().forEach(one -> one.cancel(false));
     }
 }

@@ -1,10 +1,10 @@
 package io.aplomb.cluster.fenceagent;
 
-import io.aplomb.cluster.agent.AgentAnswer;
-import io.aplomb.cluster.agent.AgentAnswer.Output;
+import io.aplomb.cluster.agent.AgentResult;
+import io.aplomb.cluster.agent.AgentResult.Output;
 import io.aplomb.cluster.agent.FenceRegistry;
 import io.aplomb.cluster.controller.OperationResult.Status;
-import io.aplomb.cluster.fence.FenceAnswer;
+import io.aplomb.cluster.fence.FenceAgentResult;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -27,17 +27,17 @@ public final class FencerRegistry implements FenceRegistry {
     }
 
     @Override
-    public AgentAnswer register(
+    public AgentResult register(
             String name, String agent, Map<String, String> parameters, long timeoutMs)
             throws InterruptedException {
         fencer.register(name, agent, parameters);
-        AgentAnswer answer = monitor(name, timeoutMs);
-        if (answer.status() == Status.DONE && answer.rc() == SUCCESS) {
+        AgentResult result = monitor(name, timeoutMs);
+        if (result.status() == Status.DONE && result.rc() == SUCCESS) {
             names.add(name);
         } else {
             fencer.unregister(name);
         }
-        return answer;
+        return result;
     }
 
     @Override
@@ -52,23 +52,23 @@ public final class FencerRegistry implements FenceRegistry {
     }
 
     @Override
-    public AgentAnswer monitor(String name, long timeoutMs) throws InterruptedException {
-        CompletableFuture<FenceAnswer> question =
+    public AgentResult monitor(String name, long timeoutMs) throws InterruptedException {
+        CompletableFuture<FenceAgentResult> future =
                 fencer.monitor(name, Duration.ofMillis(timeoutMs));
         try {
-            return answer(question.get());
+            return toAgentResult(future.get());
         } catch (CancellationException | ExecutionException ended) {
-            return AgentAnswer.failed("the fencer has stopped");
+            return AgentResult.failed("the fencer has stopped");
         }
     }
 
-    private static AgentAnswer answer(FenceAnswer told) {
-        if (told.status() == FenceAgents.NO_SUCH_PROGRAM) {
-            return AgentAnswer.notInstalled(told.reason());
+    private static AgentResult toAgentResult(FenceAgentResult fenceResult) {
+        if (fenceResult.status() == FenceAgents.NO_SUCH_PROGRAM) {
+            return AgentResult.notInstalled(fenceResult.reason());
         }
-        if (told.timedOut()) {
-            return new AgentAnswer(FAILED, Status.TIMEOUT, told.text(), Output.NONE);
+        if (fenceResult.timedOut()) {
+            return new AgentResult(FAILED, Status.TIMEOUT, fenceResult.text(), Output.NONE);
         }
-        return told.succeeded() ? AgentAnswer.of(SUCCESS) : AgentAnswer.of(FAILED, told.text());
+        return fenceResult.succeeded() ? AgentResult.of(SUCCESS) : AgentResult.of(FAILED, fenceResult.text());
     }
 }

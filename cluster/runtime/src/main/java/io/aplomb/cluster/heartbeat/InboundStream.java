@@ -20,7 +20,7 @@ final class InboundStream {
     }
 
     /** Accepts a chunk. A duplicate that already arrived over another link is ignored. @return the message that the chunk completes, if any @throws LinkProtocolException if an earlier chunk is missing or the message is too long */
-    Optional<byte[]> accept(Frame.Chunk chunk) throws LinkProtocolException {
+    Optional<byte[]> accept(LinkFrame.Chunk chunk) throws LinkProtocolException {
         if (chunk.number() < expected) {
             return Optional.empty();
         }

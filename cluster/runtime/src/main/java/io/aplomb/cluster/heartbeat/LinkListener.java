@@ -19,7 +19,7 @@ public interface LinkListener {
     default void linkUp(String peer, int link) {}
 
     /** Called when a link to a node fails. The node may still be up through other links. */
-    default void linkDown(String peer, int link, LinkLoss why) {}
+    default void linkDown(String peer, int link, LinkLoss reason) {}
 
     /** Delivers a message from a node that is up, exactly once and in send order. The listener owns the array. */
     void message(String peer, byte[] bytes);

@@ -23,20 +23,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
-/** The links from this node to all others, which provide failure detection and messaging. There is one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides. The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link PeerWatch} interprets their absence. <p>One platform thread does all the work, with real-time priority where permitted, and calls the listener and the payload. <p>Thread-safe. Only {@link #start} and {@link #close} block. */
+/** The links from this node to all others, which provide failure detection and messaging. There is one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides. The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link PeerFailureDetector} interprets their absence. <p>One platform thread does all the work, with real-time priority where permitted, and calls the listener and the payload. <p>Thread-safe. Only {@link #start} and {@link #close} block. */
 public final class Links implements AutoCloseable {
 
     private static final int HANDSHAKE_THREADS = 2;
 
     private final String self;
     private volatile LinkSettings settings;
-    private final Detector detector;
+    private final FailureDetector detector;
     private final ExecutorService handshakes;
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final AtomicLong asked = new AtomicLong();
-    private final Map<Long, CompletableFuture<LinksReport>> questions = new ConcurrentHashMap<>();
-    private final Map<String, LivePeer> peers = new ConcurrentHashMap<>();
+    private final AtomicLong requestIds = new AtomicLong();
+    private final Map<Long, CompletableFuture<LinksReport>> pendingReports = new ConcurrentHashMap<>();
+    private final Map<String, PeerState> peers = new ConcurrentHashMap<>();
 
     /** Read by the handshake threads. */
     private volatile Map<String, UUID> members = Map.of();
@@ -45,7 +45,7 @@ public final class Links implements AutoCloseable {
             ClusterIdentity identity,
             LinkSettings settings,
             LinkListener listener,
-            BeatPayload payload)
+            HeartbeatPayload payload)
             throws IOException, GeneralSecurityException {
         this.self = identity.name();
         this.settings = settings;
@@ -54,8 +54,8 @@ public final class Links implements AutoCloseable {
                         HANDSHAKE_THREADS,
                         Thread.ofPlatform().daemon().name("link-handshake-", 0).factory());
         this.detector =
-                new Detector(
-                        new LinkParts(
+                new FailureDetector(
+                        new DetectorDependencies(
                                 self,
                                 new SecureRandom().nextLong(),
                                 settings,
@@ -73,9 +73,9 @@ public final class Links implements AutoCloseable {
             ClusterIdentity identity,
             LinkSettings settings,
             LinkListener listener,
-            BeatPayload payload)
+            HeartbeatPayload payload)
             throws IOException, GeneralSecurityException {
-        TlsRehearsal.play(identity);
+        TlsWarmup.run(identity);
         Links links = new Links(identity, settings, listener, payload);
         links.thread.start();
         return links;
@@ -90,71 +90,71 @@ public final class Links implements AutoCloseable {
         synchronized (peers) {
             members = Map.copyOf(identities);
             peers.values().removeIf(old -> !old.peer().id().equals(identities.get(old.name())));
-            detector.tell(() -> detector.become(next));
+            detector.execute(() -> detector.update(next));
             for (Peer peer : next) {
                 if (!peer.name().equals(self) && !peers.containsKey(peer.name())) {
-                    LivePeer added = new LivePeer(peer, settings, self.compareTo(peer.name()) < 0);
+                    PeerState added = new PeerState(peer, settings, self.compareTo(peer.name()) < 0);
                     peers.put(peer.name(), added);
-                    detector.tell(() -> detector.add(added));
+                    detector.execute(() -> detector.add(added));
                 }
             }
         }
     }
 
     /** Applies new timing settings, also to existing connections. The size limits must not change. To change a whole cluster safely, raise the silence timeout before the heartbeat interval, and lower the interval before the timeout. */
-    public void become(LinkSettings next) {
+    public void update(LinkSettings next) {
         Check.argument(
                 next.messageBytes() == settings.messageBytes()
                         && next.queueBytes() == settings.queueBytes(),
                 "the size limits cannot be changed");
         synchronized (peers) {
             settings = next;
-            detector.tell(() -> detector.become(next));
+            detector.execute(() -> detector.update(next));
         }
     }
 
     /** Replaces this node's certificate. Existing connections are not affected. */
     public void setIdentity(ClusterIdentity renewed) throws GeneralSecurityException {
         SSLContext next = tls(renewed);
-        detector.tell(() -> detector.become(next));
+        detector.execute(() -> detector.update(next));
     }
 
     /** Sends a message. Messages from one thread arrive in order and exactly once, unless the node goes down before acknowledging them. @param bytes the message, at most {@link LinkSettings#messageBytes} long, which must not be modified afterwards @return false if the message was dropped because the node is down or unknown, or its queue is full */
     public boolean send(String peer, byte[] bytes) {
         Check.argument(bytes.length <= settings.messageBytes(), "message too long");
-        LivePeer to = peers.get(peer);
+        PeerState to = peers.get(peer);
         if (to == null || !to.reserve(bytes, settings.queueBytes())) {
             return false;
         }
-        detector.tell(() -> to.queue(bytes));
+        detector.execute(() -> to.queue(bytes));
         return true;
     }
 
     /** Returns whether a node is currently considered up. */
     public boolean isUp(String peer) {
-        LivePeer of = peers.get(peer);
+        PeerState of = peers.get(peer);
         return of != null && of.isUp();
     }
 
     /** Sends the next heartbeats immediately. Call this when the payload has changed. */
-    public void hurry() {
-        detector.tell(detector::beatNow);
+    public void heartbeatNow() {
+        detector.execute(detector::heartbeatNow);
     }
 
     /** Returns the status of the links. The future completes on the detector thread, or exceptionally if the links have shut down. */
     public CompletableFuture<LinksReport> report() {
-        CompletableFuture<LinksReport> answer = new CompletableFuture<>();
-        long number = asked.incrementAndGet();
-        questions.put(number, answer);
-        detector.tell(
+        CompletableFuture<LinksReport> result = new CompletableFuture<>();
+        long number = requestIds.incrementAndGet();
+        pendingReports.put(number, result);
+        detector.execute(
                 () -> {
-                    questions.remove(number);
-                    answer.complete(detector.report());
+                    pendingReports.remove(number);
+                    result.complete(detector.report());
                 });
         if (ended.isDone()) {
-            refuseQuestions();
+            failPendingReports();
         }
-        return answer;
+        return result;
     }
 
     /** Returns a future that completes when the links have shut down. It completes exceptionally after an error, for example in the listener. This node should then exit too, because the others consider it dead. */
@@ -170,18 +170,18 @@ public final class Links implements AutoCloseable {
 
     /** Shuts down the links and waits for the thread to exit, unless called from that thread. @param goodbye whether to notify the other nodes that this one is leaving; otherwise they see the equivalent of a crash */
     public void close(boolean goodbye) {
-        detector.tell(() -> detector.end(goodbye));
+        detector.execute(() -> detector.end(goodbye));
         if (!Thread.currentThread().equals(thread)) {
             var _ = ended.handle((_, _) -> true).join();
         }
     }
 
-    private void refuseQuestions() {
-        questions
+    private void failPendingReports() {
+        pendingReports
                 .values()
                 .removeIf(
-                        question ->
-                                question.completeExceptionally(
+                        pending ->
+                                pending.completeExceptionally(
                                         new IllegalStateException("the links have shut down")));
     }
 
@@ -205,10 +205,10 @@ public final class Links implements AutoCloseable {
                 handshakes.shutdownNow();
             }
             ended.complete(null);
-        } catch (IOException | RuntimeException | Error fault) {
-            ended.completeExceptionally(fault);
+        } catch (IOException | RuntimeException | Error failure) {
+            ended.completeExceptionally(failure);
         }
-        refuseQuestions();
+        failPendingReports();
     }
 
     private void prioritize() {

@@ -10,8 +10,8 @@ final class OutboundStream {
     /** Per-message overhead, so that short messages also count against the limit. */
     private static final int OVERHEAD_BYTES = 64;
 
-    private final Deque<Frame.Chunk> waiting = new ArrayDeque<>();
-    private final Deque<Frame.Chunk> sent = new ArrayDeque<>();
+    private final Deque<LinkFrame.Chunk> waiting = new ArrayDeque<>();
+    private final Deque<LinkFrame.Chunk> sent = new ArrayDeque<>();
     private long nextNumber;
     private long sentUpTo;
     private long heldBytes;
@@ -26,17 +26,17 @@ final class OutboundStream {
         heldBytes += weight(message);
         int from = 0;
         do {
-            int length = Math.min(Frame.Chunk.MAX_BYTES, message.length - from);
+            int length = Math.min(LinkFrame.Chunk.MAX_BYTES, message.length - from);
             boolean last = from + length == message.length;
-            waiting.add(new Frame.Chunk(nextNumber, last, message, from, length));
+            waiting.add(new LinkFrame.Chunk(nextNumber, last, message, from, length));
             nextNumber++;
             from += length;
         } while (from < message.length);
     }
 
     /** Returns the next chunk to send, or null if there is none. */
-    Frame.@Nullable Chunk take() {
-        Frame.Chunk next = waiting.poll();
+    LinkFrame.@Nullable Chunk take() {
+        LinkFrame.Chunk next = waiting.poll();
         if (next != null) {
             sent.add(next);
             sentUpTo = Math.max(sentUpTo, next.number() + 1);
@@ -56,15 +56,15 @@ final class OutboundStream {
         }
         // Chunks that are queued for resending may have arrived over the previous connection after
         // all.
-        long bytes = done(sent, expected) + done(waiting, expected);
+        long bytes = discardBefore(sent, expected) + discardBefore(waiting, expected);
         heldBytes -= bytes;
         return bytes;
     }
 
-    private static long done(Deque<Frame.Chunk> chunks, long expected) {
+    private static long discardBefore(Deque<LinkFrame.Chunk> chunks, long expected) {
         long bytes = 0;
         while (!chunks.isEmpty() && chunks.element().number() < expected) {
-            Frame.Chunk chunk = chunks.remove();
+            LinkFrame.Chunk chunk = chunks.remove();
             bytes += chunk.last() ? weight(chunk.bytes()) : 0;
         }
         return bytes;
@@ -85,7 +85,7 @@ final class OutboundStream {
     /** Resets the stream and discards all queued data. @return the number of messages discarded */
     int clear() {
         rewind();
-        int lost = (int) waiting.stream().filter(Frame.Chunk::last).count();
+        int lost = (int) waiting.stream().filter(LinkFrame.Chunk::last).count();
         waiting.clear();
         nextNumber = 0;
         sentUpTo = 0;

@@ -19,7 +19,7 @@ sealed interface PeerEffect {
     record LinkUp(int link) implements PeerEffect {}
 
     /** A link has failed. */
-    record LinkDown(int link, LinkLoss why) implements PeerEffect {}
+    record LinkDown(int link, LinkLoss reason) implements PeerEffect {}
 
     /** Notifies the peer that nothing is being received from it, and closes the connection. */
     record Drop(int link) implements PeerEffect {}

@@ -7,10 +7,10 @@ sealed interface PeerInput {
     record Connected(int link, long incarnation, long session) implements PeerInput {}
 
     /** A heartbeat was received. @param ready whether the peer is willing to consider this node up @param confirmedNs the send time of our latest heartbeat that the peer has received */
-    record Heard(int link, boolean ready, long confirmedNs) implements PeerInput {}
+    record HeartbeatReceived(int link, boolean ready, long confirmedNs) implements PeerInput {}
 
     /** A message chunk was received, which implies that the peer considers this node up. */
-    record Talked(int link) implements PeerInput {}
+    record DataReceived(int link) implements PeerInput {}
 
     /** A connection was closed remotely. */
     record Closed(int link) implements PeerInput {}

@@ -18,7 +18,7 @@ final class TlsChannel {
     private static final int RECORDS_OUT = 4;
 
     /** Maximum number of reads per call, so that a busy connection cannot starve the others. */
-    private static final int ROUNDS = 8;
+    private static final int MAX_READS = 8;
 
     private final ReadableByteChannel in;
     private final WritableByteChannel out;
@@ -31,7 +31,7 @@ final class TlsChannel {
     private final ByteBuffer outgoing;
     private final int recordBytes;
 
-    private boolean taskUnderWay;
+    private boolean taskRunning;
     private boolean handshaken;
 
     /** Creates a channel. @param tasks the executor for handshake tasks @param taskDone called on the task's thread; it must arrange for the owner's thread to call {@link #resume} */
@@ -46,14 +46,14 @@ final class TlsChannel {
         this.recordBytes = session.getPacketBufferSize();
         this.encrypted = ByteBuffer.allocate(2 * recordBytes);
         this.decrypted =
-                ByteBuffer.allocate(session.getApplicationBufferSize() + FrameCodec.MAX_BYTES);
+                ByteBuffer.allocate(session.getApplicationBufferSize() + LinkFrameCodec.MAX_BYTES);
         this.outgoing = ByteBuffer.allocate(RECORDS_OUT * recordBytes);
     }
 
     /** Consumer of decrypted data. */
     interface Reader {
         /** Consumes as much as it can. The remainder is offered again together with later data. */
-        void take(ByteBuffer plain) throws IOException;
+        void consume(ByteBuffer plain) throws IOException;
     }
 
     /** Starts the handshake. */
@@ -73,13 +73,13 @@ final class TlsChannel {
 
     /** Continues after a handshake task has finished. */
     void resume(Reader reader) throws IOException {
-        taskUnderWay = false;
+        taskRunning = false;
         progress(reader);
     }
 
     /** Reads a bounded amount of the available input. @return false at the end of the stream */
     boolean read(Reader reader) throws IOException {
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < MAX_READS; round++) {
             int count = encrypted.hasRemaining() ? in.read(encrypted) : 0;
             progress(reader);
             if (count < 0 || engine.isInboundDone()) {
@@ -126,7 +126,7 @@ final class TlsChannel {
     }
 
     /** Sends close_notify, or the alert of a failed handshake, if that is possible without blocking (RFC 8446, 6.1). @return whether the socket accepted it */
-    boolean sayEnd() {
+    boolean sendClose() {
         try {
             engine.closeOutbound();
             if (hasRoom()) {
@@ -140,7 +140,7 @@ final class TlsChannel {
     }
 
     private void progress(Reader reader) throws IOException {
-        while (!taskUnderWay) {
+        while (!taskRunning) {
             boolean more =
                     switch (engine.getHandshakeStatus()) {
                         case NEED_TASK -> {
@@ -163,7 +163,7 @@ final class TlsChannel {
         if (task == null) {
             return;
         }
-        taskUnderWay = true;
+        taskRunning = true;
         tasks.execute(
                 () -> {
                     task.run();
@@ -195,7 +195,7 @@ final class TlsChannel {
         if (handshaken && decrypted.position() > 0) {
             decrypted.flip();
             try {
-                reader.take(decrypted);
+                reader.consume(decrypted);
             } finally {
                 decrypted.compact();
             }

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 /** Rate limiter against token guessing. It counts the failures of the last minute, per address and in total. Not thread-safe. */
 final class AttemptLimit {
 
-    private static final int MOST_OF_ONE = 5;
-    private static final int MOST_OF_ALL = 20;
+    private static final int MAX_FAILURES_PER_ADDRESS = 5;
+    private static final int MAX_FAILURES_TOTAL = 20;
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
     private record Failure(String address, long atNs) {}
@@ -20,8 +20,8 @@ final class AttemptLimit {
         while (!failures.isEmpty() && nowNs - failures.element().atNs() > WINDOW_NS) {
             failures.remove();
         }
-        long ofOne = failures.stream().filter(one -> one.address().equals(address)).count();
-        return failures.size() < MOST_OF_ALL && ofOne < MOST_OF_ONE;
+        long ofAddress = failures.stream().filter(one -> one.address().equals(address)).count();
+        return failures.size() < MAX_FAILURES_TOTAL && ofAddress < MAX_FAILURES_PER_ADDRESS;
     }
 
     /** Records a failed attempt. */
@@ -30,7 +30,7 @@ final class AttemptLimit {
     }
 
     /** Removes the most recent failure of an address, because that attempt succeeded. */
-    void forgive(String address) {
+    void removeLastFailure(String address) {
         var newestFirst = failures.descendingIterator();
         while (newestFirst.hasNext()) {
             if (newestFirst.next().address().equals(address)) {

@@ -39,9 +39,9 @@ public final class EnrolChannel implements Closeable {
         return socket.getLocalAddress();
     }
 
-    /** Sends a request and waits for the reply. @param limit the timeout for the reply @throws IOException on timeout or connection failure, after which the channel is unusable */
-    public EnrolReply ask(EnrolRequest request, Duration limit) throws IOException {
-        socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
+    /** Sends a request and waits for the reply. @param timeout the timeout for the reply @throws IOException on timeout or connection failure, after which the channel is unusable */
+    public EnrolReply call(EnrolRequest request, Duration timeout) throws IOException {
+        socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
         send(EnrolCodec.encode(request));
         return EnrolCodec.reply(receive(MESSAGE_BYTES));
     }
@@ -56,7 +56,7 @@ public final class EnrolChannel implements Closeable {
             } catch (EOFException end) {
                 return;
             }
-            EnrolReply reply = handler.answer(request, host);
+            EnrolReply reply = handler.handle(request, host);
             send(EnrolCodec.encode(reply));
             if (request instanceof EnrolRequest.Join join && reply instanceof EnrolReply.Done) {
                 handler.admit(join, this);
@@ -65,7 +65,7 @@ public final class EnrolChannel implements Closeable {
         }
     }
 
-    void known(String name) {
+    void identifyPeer(String name) {
         host = name;
     }
 
@@ -77,16 +77,16 @@ public final class EnrolChannel implements Closeable {
         if (message.length > MESSAGE_BYTES) {
             throw new IOException("invalid message length: " + message.length + " bytes");
         }
-        byte[] whole =
+        byte[] frame =
                 // send as a single TLS record
-                EnrolCodec.octets(framed -> EnrolCodec.bytes(framed, message));
-        out.write(whole);
+                EnrolCodec.toBytes(framed -> EnrolCodec.bytes(framed, message));
+        out.write(frame);
         out.flush();
     }
 
-    byte[] receive(int most) throws IOException {
+    byte[] receive(int maxBytes) throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > most) {
+        if (length < 0 || length > maxBytes) {
             throw new EnrolException(
                     EnrolException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
         }

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.join;
 
 import io.aplomb.cluster.join.EnrolException.Reason;
-import io.aplomb.cluster.join.EnrolOpening.Verdict;
+import io.aplomb.cluster.join.EnrolHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public final class EnrolClient {
     public static final int PORT = 2224;
 
     private static final int CONNECT_MS = 5_000;
-    private static final int OPENING_MS = 15_000;
+    private static final int HANDSHAKE_TIMEOUT_MS = 15_000;
     private static final Duration IDLE = Duration.ofMinutes(2);
 
     private final String self;
@@ -40,7 +40,7 @@ public final class EnrolClient {
         if (known.isEmpty()) {
             throw unknown(host);
         }
-        return opened(
+        return open(
                 at,
                 channel -> {
                     if (!known.get().equals(EnrolTls.fingerprint(channel.socket()))) {
@@ -53,7 +53,7 @@ public final class EnrolClient {
                                         + ", then pcs host auth "
                                         + host);
                     }
-                    channel.known(say(channel, host, Optional.empty()));
+                    channel.identifyPeer(sendHello(channel, host, Optional.empty()));
                 });
     }
 
@@ -63,11 +63,11 @@ public final class EnrolClient {
         if (token.isEmpty()) {
             throw refusal(Reason.WRONG_TOKEN, host);
         }
-        return opened(
+        return open(
                 at,
                 channel -> {
-                    String _ = say(channel, host, Optional.of(EnrolToken.name(token)));
-                    channel.known(prove(channel, host, token));
+                    String _ = sendHello(channel, host, Optional.of(EnrolToken.name(token)));
+                    channel.identifyPeer(prove(channel, host, token));
                     hosts.add(host, EnrolTls.fingerprint(channel.socket()));
                 });
     }
@@ -75,7 +75,7 @@ public final class EnrolClient {
     /** Asks a member to admit this machine to its cluster, and then serves the member's requests. @param member an authenticated channel to the member @param handler handles the member's requests @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} once the member has no more requests */
     public EnrolReply join(EnrolChannel member, EnrolRequest.Join request, EnrolHandler handler)
             throws IOException {
-        EnrolReply reply = member.ask(request, IDLE);
+        EnrolReply reply = member.call(request, IDLE);
         if (reply instanceof EnrolReply.Done) {
             member.serve(handler, IDLE);
         }
@@ -83,16 +83,16 @@ public final class EnrolClient {
     }
 
     /** Handshake to perform on a new connection. */
-    private interface Opening {
+    private interface Handshake {
         void run(EnrolChannel channel) throws IOException, GeneralSecurityException;
     }
 
-    private EnrolChannel opened(InetSocketAddress at, Opening opening) throws IOException {
+    private EnrolChannel open(InetSocketAddress at, Handshake handshake) throws IOException {
         SSLSocket socket = connected(at);
         try {
             socket.startHandshake();
             EnrolChannel channel = new EnrolChannel(socket);
-            opening.run(channel);
+            handshake.run(channel);
             return channel;
         } catch (IOException failure) {
             socket.close();
@@ -110,7 +110,7 @@ public final class EnrolClient {
             socket.setSSLParameters(ClusterTls.parameters(socket.getSSLParameters()));
             socket.connect(at, CONNECT_MS);
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(OPENING_MS);
+            socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
             return socket;
         } catch (GeneralSecurityException noTls) {
             throw new IOException(noTls);
@@ -118,9 +118,9 @@ public final class EnrolClient {
     }
 
     /** Sends this machine's name and returns the peer's name. */
-    private String say(EnrolChannel channel, String host, Optional<String> token)
+    private String sendHello(EnrolChannel channel, String host, Optional<String> token)
             throws IOException {
-        channel.send(new EnrolOpening(self, token).encoded());
+        channel.send(new EnrolHello(self, token).encoded());
         Verdict verdict = Verdict.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
         if (verdict.refusal().isPresent()) {
             throw refusal(verdict.refusal().get(), host);

@@ -16,12 +16,12 @@ import java.util.Optional;
 /** Binary codec for requests and replies. A message is a type byte followed by its fields in order; variable-length fields have a length prefix. */
 final class EnrolCodec {
 
-    private static final int MOST_WORDS = 10_000;
+    private static final int MAX_LIST_SIZE = 10_000;
 
     private EnrolCodec() {}
 
     static byte[] encode(EnrolRequest request) {
-        return octets(
+        return toBytes(
                 out -> {
                     switch (request) {
                         case EnrolRequest.Status() -> out.writeByte(1);
@@ -44,9 +44,9 @@ final class EnrolCodec {
                             out.writeBoolean(on);
                         }
                         case EnrolRequest.Destroy() -> out.writeByte(7);
-                        case EnrolRequest.Forward(List<String> words) -> {
+                        case EnrolRequest.Forward(List<String> arguments) -> {
                             out.writeByte(8);
-                            texts(out, words);
+                            texts(out, arguments);
                         }
                         case EnrolRequest.Introduce(Map<String, String> hosts) -> {
                             out.writeByte(10);
@@ -64,9 +64,9 @@ final class EnrolCodec {
                 });
     }
 
-    static EnrolRequest request(byte[] octets) throws IOException {
+    static EnrolRequest request(byte[] encoded) throws IOException {
         return read(
-                octets,
+                encoded,
                 in ->
                         switch (in.readUnsignedByte()) {
                             case 1 -> new EnrolRequest.Status();
@@ -107,7 +107,7 @@ final class EnrolCodec {
     }
 
     static byte[] encode(EnrolReply reply) {
-        return octets(
+        return toBytes(
                 out -> {
                     switch (reply) {
                         case EnrolReply.Status status -> {
@@ -137,9 +137,9 @@ final class EnrolCodec {
                 });
     }
 
-    static EnrolReply reply(byte[] octets) throws IOException {
+    static EnrolReply reply(byte[] encoded) throws IOException {
         return read(
-                octets,
+                encoded,
                 in ->
                         switch (in.readUnsignedByte()) {
                             case 1 ->
@@ -176,7 +176,7 @@ final class EnrolCodec {
 
     private static List<String> texts(DataInputStream in) throws IOException {
         int count = in.readInt();
-        if (count < 0 || count > MOST_WORDS) {
+        if (count < 0 || count > MAX_LIST_SIZE) {
             throw new IOException("invalid list length");
         }
         List<String> texts = new ArrayList<>();
@@ -209,19 +209,19 @@ final class EnrolCodec {
         T read(DataInputStream in) throws IOException;
     }
 
-    static byte[] octets(Writer writer) {
-        var octets = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(octets)) {
+    static byte[] toBytes(Writer writer) {
+        var encoded = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(encoded)) {
             writer.write(out);
         } catch (IOException impossible) {
             throw new IllegalStateException("an in-memory stream cannot fail", impossible);
         }
-        return octets.toByteArray();
+        return encoded.toByteArray();
     }
 
     /** Decodes a value that must consume the input exactly. */
-    static <T> T read(byte[] octets, Reader<T> reader) throws IOException {
-        try (var in = new DataInputStream(new ByteArrayInputStream(octets))) {
+    static <T> T read(byte[] encoded, Reader<T> reader) throws IOException {
+        try (var in = new DataInputStream(new ByteArrayInputStream(encoded))) {
             T value = reader.read(in);
             if (in.available() > 0) {
                 throw new IOException("unexpected bytes after the last field");

@@ -39,10 +39,10 @@ public sealed interface EnrolRequest {
     }
 
     /** Executes a command line. The reply is {@link EnrolReply.Output}. */
-    record Forward(List<String> words) implements EnrolRequest {
+    record Forward(List<String> arguments) implements EnrolRequest {
         /** Makes an immutable copy. */
         public Forward {
-            words = List.copyOf(words);
+            arguments = List.copyOf(arguments);
         }
     }
 

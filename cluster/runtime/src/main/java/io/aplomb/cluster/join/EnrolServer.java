@@ -1,7 +1,7 @@
 package io.aplomb.cluster.join;
 
 import io.aplomb.cluster.join.EnrolException.Reason;
-import io.aplomb.cluster.join.EnrolOpening.Verdict;
+import io.aplomb.cluster.join.EnrolHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -35,14 +35,14 @@ public final class EnrolServer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(EnrolServer.class);
 
     /** Limit on concurrent connections. Further ones are closed immediately. */
-    private static final int MOST_CONNECTIONS = 64;
+    private static final int MAX_CONNECTIONS = 64;
 
     private static final int BACKLOG = 64;
 
     /** Deadline from accept to completed authentication, regardless of the peer's activity. */
-    private static final long OPENING_S = 15;
+    private static final long HANDSHAKE_TIMEOUT_S = 15;
 
-    private static final long PAUSE_NS = 100_000_000;
+    private static final long ACCEPT_RETRY_NS = 100_000_000;
 
     private static final Duration IDLE = Duration.ofMinutes(2);
 
@@ -53,7 +53,7 @@ public final class EnrolServer implements Closeable {
     private final SSLSocketFactory tls;
     private final ServerSocket listening;
     private final AttemptLimit limit = new AttemptLimit();
-    private final Semaphore free = new Semaphore(MOST_CONNECTIONS);
+    private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
 
     /** The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing these. */
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -103,8 +103,8 @@ public final class EnrolServer implements Closeable {
         while (!listening.isClosed()) {
             try {
                 Socket socket = listening.accept();
-                if (free.tryAcquire()) {
-                    Thread _ = Thread.ofVirtual().start(() -> converse(socket));
+                if (permits.tryAcquire()) {
+                    Thread _ = Thread.ofVirtual().start(() -> handleConnection(socket));
                 } else {
                     socket.close();
                 }
@@ -112,21 +112,21 @@ public final class EnrolServer implements Closeable {
                 LOG.debug("no longer accepting connections: {}", closed.getMessage());
             } catch (IOException failed) {
                 LOG.warn("a connection could not be accepted: {}", failed.getMessage());
-                LockSupport.parkNanos(PAUSE_NS); // possibly out of file descriptors
+                LockSupport.parkNanos(ACCEPT_RETRY_NS); // possibly out of file descriptors
             }
         }
     }
 
-    private void converse(Socket socket) {
+    private void handleConnection(Socket socket) {
         open.add(socket);
         ScheduledFuture<?> deadline =
-                deadlines.schedule(() -> end(socket), OPENING_S, TimeUnit.SECONDS);
+                deadlines.schedule(() -> closeQuietly(socket), HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS);
         try (SSLSocket secured = (SSLSocket) tls.createSocket(socket, null, true)) {
             socket.setTcpNoDelay(true);
             secured.setSSLParameters(ClusterTls.parameters(secured.getSSLParameters()));
             secured.startHandshake();
             EnrolChannel channel = new EnrolChannel(secured);
-            if (trusted(channel)) {
+            if (authenticate(channel)) {
                 deadline.cancel(false);
                 channel.serve(handler, IDLE);
             }
@@ -137,43 +137,43 @@ public final class EnrolServer implements Closeable {
                     failure.getMessage());
         } finally {
             deadline.cancel(false);
-            end(socket);
+            closeQuietly(socket);
             open.remove(socket);
-            free.release();
+            permits.release();
         }
     }
 
-    private boolean trusted(EnrolChannel channel) throws IOException, GeneralSecurityException {
-        EnrolOpening opening = EnrolOpening.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
-        if (!NodeSubject.isName(opening.host())) {
+    private boolean authenticate(EnrolChannel channel) throws IOException, GeneralSecurityException {
+        EnrolHello hello = EnrolHello.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
+        if (!NodeSubject.isName(hello.host())) {
             throw new EnrolException(Reason.PROTOCOL, "the peer sent an invalid host name");
         }
         Optional<Reason> refusal =
-                opening.token().isPresent()
-                        ? proven(channel, opening.host(), opening.token().get())
-                        : known(channel);
-        refusal.ifPresent(why -> LOG.warn("{} ({}): {}", opening.host(), remote(channel), why));
-        channel.known(opening.host());
+                hello.token().isPresent()
+                        ? authenticateByToken(channel, hello.host(), hello.token().get())
+                        : authenticateByCertificate(channel);
+        refusal.ifPresent(reason -> LOG.warn("{} ({}): {}", hello.host(), remote(channel), reason));
+        channel.identifyPeer(hello.host());
         return refusal.isEmpty();
     }
 
-    private Optional<Reason> known(EnrolChannel channel) throws IOException {
+    private Optional<Reason> authenticateByCertificate(EnrolChannel channel) throws IOException {
         boolean known = hosts.trusts(EnrolTls.fingerprint(channel.socket()));
-        return told(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
+        return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 
-    private Optional<Reason> proven(EnrolChannel channel, String host, String tokenName)
+    private Optional<Reason> authenticateByToken(EnrolChannel channel, String host, String tokenName)
             throws IOException, GeneralSecurityException {
         // Count the attempt as failed up front, so that concurrent attempts cannot bypass the
         // limit.
         if (!attempt(remote(channel))) {
-            return told(channel, Optional.of(Reason.TOO_MANY_ATTEMPTS));
+            return sendVerdict(channel, Optional.of(Reason.TOO_MANY_ATTEMPTS));
         }
         Optional<String> token = tokens.accepted(tokenName);
         if (token.isEmpty()) {
-            return told(channel, Optional.of(Reason.WRONG_TOKEN));
+            return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
-        var _ = told(channel, Optional.empty());
+        var _ = sendVerdict(channel, Optional.empty());
         TokenProof proof =
                 new TokenProof(
                         TokenProof.Role.SERVER, token.get(), EnrolTls.exported(channel.socket()));
@@ -184,10 +184,10 @@ public final class EnrolServer implements Closeable {
         channel.send(second);
         SecretKeySpec key = proof.key(theirs);
         if (!proof.isConfirmed(key, channel.receive(EnrolChannel.PROOF_BYTES))) {
-            return told(channel, Optional.of(Reason.WRONG_TOKEN));
+            return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
         if (!claim(token.get(), tokenName)) {
-            return told(channel, Optional.of(Reason.WRONG_TOKEN));
+            return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
         hosts.add(host, EnrolTls.fingerprint(channel.socket()));
         succeeded(remote(channel));
@@ -201,7 +201,7 @@ public final class EnrolServer implements Closeable {
         if (!tokens.accepted(name).equals(Optional.of(token))) {
             return false;
         }
-        tokens.used(token);
+        tokens.markUsed(token);
         return true;
     }
 
@@ -215,10 +215,10 @@ public final class EnrolServer implements Closeable {
     }
 
     private synchronized void succeeded(String address) {
-        limit.forgive(address);
+        limit.removeLastFailure(address);
     }
 
-    private Optional<Reason> told(EnrolChannel channel, Optional<Reason> refusal)
+    private Optional<Reason> sendVerdict(EnrolChannel channel, Optional<Reason> refusal)
             throws IOException {
         channel.send(new Verdict(refusal, self, new byte[0]).encoded());
         return refusal;
@@ -228,7 +228,7 @@ public final class EnrolServer implements Closeable {
         return channel.socket().getInetAddress().getHostAddress();
     }
 
-    private static void end(Socket socket) {
+    private static void closeQuietly(Socket socket) {
         try {
             socket.close();
         } catch (IOException gone) {
@@ -240,7 +240,7 @@ public final class EnrolServer implements Closeable {
     @Override
     public void close() throws IOException {
         listening.close();
-        open.forEach(EnrolServer::end);
+        open.forEach(EnrolServer::closeQuietly);
         deadlines.shutdownNow();
     }
 }

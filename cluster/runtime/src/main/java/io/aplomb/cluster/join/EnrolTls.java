@@ -2,7 +2,7 @@ package io.aplomb.cluster.join;
 
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
-import io.aplomb.host.security.TrustEverybody;
+import io.aplomb.host.security.InsecureTrustManager;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -21,7 +21,7 @@ final class EnrolTls {
 
     static SSLContext context(HostIdentity host) throws GeneralSecurityException {
         return ClusterTls.context(
-                ClusterTls.keyManager(host.key(), host.certificate()), new TrustEverybody());
+                ClusterTls.keyManager(host.key(), host.certificate()), new InsecureTrustManager());
     }
 
     /** Returns the fingerprint of the peer, which has proved possession of the key in the handshake. */

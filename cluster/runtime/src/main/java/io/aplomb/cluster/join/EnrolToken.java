@@ -12,7 +12,7 @@ final class EnrolToken {
     private static final int NAME_LETTERS = 6;
     private static final int SECRET_LETTERS = 26;
 
-    private static final Pattern MADE =
+    private static final Pattern GENERATED =
             Pattern.compile(
                     "apl-([a-z2-9]{" + NAME_LETTERS + "})-[a-z2-9]{" + SECRET_LETTERS + "}");
 
@@ -20,14 +20,14 @@ final class EnrolToken {
 
     private EnrolToken() {}
 
-    static String make() {
+    static String generate() {
         return "apl-" + letters(NAME_LETTERS) + "-" + letters(SECRET_LETTERS);
     }
 
     /** Returns the name of a token, or an empty string if it has none. */
     static String name(String token) {
-        Matcher made = MADE.matcher(token);
-        return made.matches() ? made.group(1) : "";
+        Matcher matcher = GENERATED.matcher(token);
+        return matcher.matches() ? matcher.group(1) : "";
     }
 
     private static String letters(int count) {

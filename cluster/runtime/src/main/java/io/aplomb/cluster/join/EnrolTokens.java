@@ -24,7 +24,7 @@ public final class EnrolTokens {
     private static final String VARIABLE = "APLOMB_TOKEN";
     private static final String ONE_TIME_FILE = "enrol.token";
     private static final String OUTGOING_FILE = "tokens";
-    private static final int MOST_TOKENS = 100;
+    private static final int MAX_TOKENS = 100;
 
     private final Path state;
     private final Path provisioned;
@@ -47,15 +47,15 @@ public final class EnrolTokens {
         }
     }
 
-    /** Creates a token that admits one machine. @param life the time until the token expires */
-    public synchronized String make(Duration life) throws IOException {
-        String token = EnrolToken.make();
+    /** Creates a token that admits one machine. @param lifetime the time until the token expires */
+    public synchronized String create(Duration lifetime) throws IOException {
+        String token = EnrolToken.generate();
         List<OneTime> all = new ArrayList<>(oneTime());
-        if (all.size() >= MOST_TOKENS) {
+        if (all.size() >= MAX_TOKENS) {
             throw new IOException(
                     all.size() + " unused tokens already exist: " + oneTimeFile());
         }
-        all.add(new OneTime(token, clock.instant().plus(life)));
+        all.add(new OneTime(token, clock.instant().plus(lifetime)));
         write(all);
         return token;
     }
@@ -70,7 +70,7 @@ public final class EnrolTokens {
     }
 
     /** Marks a token as used, which removes it if it is a one-time token. */
-    synchronized void used(String token) throws IOException {
+    synchronized void markUsed(String token) throws IOException {
         List<OneTime> all = oneTime();
         List<OneTime> rest = all.stream().filter(one -> !one.token().equals(token)).toList();
         if (rest.size() < all.size()) {
@@ -78,11 +78,11 @@ public final class EnrolTokens {
         }
     }
 
-    /** Returns the token to present to a host, or empty if there is none. @param given the token from the command line */
-    public synchronized Optional<String> outgoing(Optional<String> given, String host)
+    /** Returns the token to present to a host, or empty if there is none. @param explicit the token from the command line */
+    public synchronized Optional<String> outgoing(Optional<String> explicit, String host)
             throws IOException {
-        if (given.isPresent()) {
-            return given;
+        if (explicit.isPresent()) {
+            return explicit;
         }
         Optional<String> found = variable();
         if (found.isEmpty()) {
@@ -101,8 +101,8 @@ public final class EnrolTokens {
     private Optional<String> line(String host) throws IOException {
         return lines(state.resolve(OUTGOING_FILE)).stream()
                 .map(line -> line.split("\\s+", 2))
-                .filter(words -> words.length == 2 && words[0].equals(host))
-                .map(words -> words[1])
+                .filter(fields -> fields.length == 2 && fields[0].equals(host))
+                .map(fields -> fields[1])
                 .findFirst();
     }
 
@@ -114,11 +114,11 @@ public final class EnrolTokens {
         Instant now = clock.instant();
         List<OneTime> all = new ArrayList<>();
         for (String line : lines(oneTimeFile())) {
-            String[] words = line.split("\\s+");
+            String[] fields = line.split("\\s+");
             // An operator may also add a token without an expiry time.
-            Instant until = words.length > 1 ? time(words[1]) : Instant.MAX;
+            Instant until = fields.length > 1 ? time(fields[1]) : Instant.MAX;
             if (until.isAfter(now)) {
-                all.add(new OneTime(words[0], until));
+                all.add(new OneTime(fields[0], until));
             }
         }
         return all;
@@ -154,7 +154,7 @@ public final class EnrolTokens {
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                     .toList();
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             return List.of();
         }
     }

@@ -30,12 +30,12 @@ public final class KnownHosts {
         Map<String, String> hosts = new LinkedHashMap<>();
         try {
             for (String line : Files.readString(file).split("\n")) {
-                String[] words = line.strip().split("\\s+");
-                if (words.length == 2 && !words[0].startsWith("#")) {
-                    hosts.put(words[0], words[1]);
+                String[] fields = line.strip().split("\\s+");
+                if (fields.length == 2 && !fields[0].startsWith("#")) {
+                    hosts.put(fields[0], fields[1]);
                 }
             }
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             return Map.of();
         }
         return Collections.unmodifiableMap(hosts);

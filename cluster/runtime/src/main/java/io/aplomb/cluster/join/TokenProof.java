@@ -33,7 +33,7 @@ final class TokenProof {
     }
 
     /** Size limit for an encoded number. A group element takes 384 bytes. */
-    private static final int MOST_NUMBER_BYTES = 400;
+    private static final int MAX_NUMBER_BYTES = 400;
 
     private static final int KNOWLEDGE_PROOF_NUMBERS = 2;
     private static final String MAC = "HmacSHA256";
@@ -54,7 +54,7 @@ final class TokenProof {
     /** Returns this end's first message. */
     byte[] first() {
         JPAKERound1Payload round = participant.createRound1PayloadToSend();
-        return EnrolCodec.octets(
+        return EnrolCodec.toBytes(
                 out -> {
                     number(out, round.getGx1());
                     number(out, round.getGx2());
@@ -81,7 +81,7 @@ final class TokenProof {
             throw new GeneralSecurityException("invalid proof in the first message", refused);
         }
         JPAKERound2Payload round = participant.createRound2PayloadToSend();
-        return EnrolCodec.octets(
+        return EnrolCodec.toBytes(
                 out -> {
                     number(out, round.getA());
                     numbers(out, round.getKnowledgeProofForX2s());
@@ -109,8 +109,8 @@ final class TokenProof {
     }
 
     /** Returns whether the peer's confirmation shows that it has the same key, token and connection. */
-    boolean isConfirmed(SecretKeySpec key, byte[] said) throws GeneralSecurityException {
-        return MessageDigest.isEqual(confirmation(key, role.other()), said);
+    boolean isConfirmed(SecretKeySpec key, byte[] received) throws GeneralSecurityException {
+        return MessageDigest.isEqual(confirmation(key, role.other()), received);
     }
 
     private byte[] confirmation(SecretKeySpec key, Role of) throws GeneralSecurityException {
@@ -125,11 +125,11 @@ final class TokenProof {
     }
 
     private static BigInteger number(DataInputStream in) throws IOException {
-        byte[] octets = EnrolCodec.bytes(in);
-        if (octets.length == 0 || octets.length > MOST_NUMBER_BYTES) {
+        byte[] bytes = EnrolCodec.bytes(in);
+        if (bytes.length == 0 || bytes.length > MAX_NUMBER_BYTES) {
             throw new IOException("invalid group element");
         }
-        return new BigInteger(octets);
+        return new BigInteger(bytes);
     }
 
     private static void numbers(DataOutputStream out, BigInteger[] numbers) throws IOException {

@@ -19,7 +19,7 @@ public interface ClusterNode {
     ClusterState state();
 
     /** Returns a state that includes every command accepted on any node before this call. */
-    CompletableFuture<ClusterState> settled();
+    CompletableFuture<ClusterState> currentState();
 
     /** Submits a command to the cluster. The future completes once the command is applied on this node. <p>If it completes exceptionally, the command may still have been committed. */
     CompletableFuture<Reply> submit(Command command);
@@ -31,19 +31,19 @@ public interface ClusterNode {
     NodeView view();
 
     /** Waits until the leader has nothing left to do and no operation is pending, starting from a state that includes everything accepted before this call. Completes with {@code true} then, or with {@code false} on timeout. */
-    CompletableFuture<Boolean> idle(Duration limit);
+    CompletableFuture<Boolean> awaitIdle(Duration timeout);
 
     /** Runs one agent operation on this node for debugging, without involving the cluster. */
-    CompletableFuture<AgentRun> debug(AgentCall call);
+    CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call);
 
     /** Fences a node and records the result in the cluster state. @param action {@code off}, {@code reboot} or {@code on} */
-    CompletableFuture<FencingRecord> fence(String target, String action, Duration limit);
+    CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout);
 
     /** Delivers all future events to a listener, in order, until the subscription is closed. */
     Subscription subscribe(Consumer<NodeEvent> listener);
 
-    /** Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and then stops the node. Blocks. @param limit the time after which the node stops regardless, stopping its remaining resources locally @return whether the node left gracefully */
-    boolean stop(Duration limit);
+    /** Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and then stops the node. Blocks. @param timeout the time after which the node stops regardless, stopping its remaining resources locally @return whether the node left gracefully */
+    boolean stop(Duration timeout);
 
     /** Handle for an event subscription. */
     interface Subscription extends AutoCloseable {

@@ -16,29 +16,29 @@ import org.slf4j.LoggerFactory;
 /** The thread that drives a node's {@link Controller}: it delivers inputs in order with the current time and applies the effects. */
 final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
-    private static final long BUSY_MS = 10;
-    private static final long QUIET_MS = 50;
-    private static final long END_MS = 5_000;
+    private static final long BUSY_TICK_MS = 10;
+    private static final long IDLE_TICK_MS = 50;
+    private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
 
     private final LinkedBlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final Controller controller;
-    private final Supplier<List<Input>> look;
+    private final Supplier<List<Input>> polledInputs;
     private final Consumer<Effect> effects;
-    private final Consumer<Throwable> defect;
+    private final Consumer<Throwable> onFatalError;
     private final Thread thread;
     private volatile boolean ended;
 
-    /** Creates a loop. @param look polls for inputs that are not pushed; they are delivered first in each iteration, because queued inputs are older @param effects applies the controller's effects, and must not block @param defect receives any error that terminates the thread, which would otherwise leave a node that looks alive but does nothing */
+    /** Creates a loop. @param polledInputs polls for inputs that are not pushed; they are delivered first in each iteration, because queued inputs are older @param effects applies the controller's effects, and must not block @param onFatalError receives any error that terminates the thread, which would otherwise leave a node that looks alive but does nothing */
     ControlLoop(
             String name,
             Controller controller,
-            Supplier<List<Input>> look,
+            Supplier<List<Input>> polledInputs,
             Consumer<Effect> effects,
-            Consumer<Throwable> defect) {
+            Consumer<Throwable> onFatalError) {
         this.controller = controller;
-        this.look = look;
+        this.polledInputs = polledInputs;
         this.effects = effects;
-        this.defect = defect;
+        this.onFatalError = onFatalError;
         this.thread = Thread.ofPlatform().name("control-" + name).unstarted(this::run);
     }
 
@@ -47,22 +47,22 @@ final class ControlLoop implements AutoCloseable {
     }
 
     /** Queues an input. May be called from any thread. */
-    void tell(Input input) {
+    void submit(Input input) {
         inputs.add(input);
     }
 
     private void run() {
         try {
             while (!ended) {
-                long wait = controller.isBusy() ? BUSY_MS : QUIET_MS;
+                long wait = controller.isBusy() ? BUSY_TICK_MS : IDLE_TICK_MS;
                 Input next = inputs.poll(wait, TimeUnit.MILLISECONDS);
-                look.get().forEach(this::step);
+                polledInputs.get().forEach(this::step);
                 step(next == null ? new Input.Tick() : next);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             LOG.debug("the controller is stopping");
-        } catch (RuntimeException | Error fault) {
-            defect.accept(fault);
+        } catch (RuntimeException | Error failure) {
+            onFatalError.accept(failure);
         }
     }
 
@@ -70,9 +70,9 @@ final class ControlLoop implements AutoCloseable {
         Now now = new Now(System.nanoTime(), System.currentTimeMillis(), ZoneId.systemDefault());
         try {
             controller.on(input, now).forEach(effects);
-        } catch (RuntimeException | Error fault) {
+        } catch (RuntimeException | Error failure) {
             LOG.error("the controller failed on input {}", input);
-            throw fault;
+            throw failure;
         }
     }
 
@@ -82,9 +82,9 @@ final class ControlLoop implements AutoCloseable {
         thread.interrupt();
         try {
             if (!Thread.currentThread().equals(thread)) {
-                thread.join(END_MS);
+                thread.join(SHUTDOWN_TIMEOUT_MS);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.node;
 
-import io.aplomb.cluster.agent.AgentAnswer;
+import io.aplomb.cluster.agent.AgentResult;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.fence.FenceConfiguration;
@@ -48,7 +48,7 @@ public final class DeviceFencing implements NodeFencing {
     }
 
     @Override
-    public AgentAnswer register(
+    public AgentResult register(
             String name, String agent, Map<String, String> parameters, long timeoutMs)
             throws InterruptedException {
         return registry.register(name, agent, parameters, timeoutMs);
@@ -65,7 +65,7 @@ public final class DeviceFencing implements NodeFencing {
     }
 
     @Override
-    public AgentAnswer monitor(String name, long timeoutMs) throws InterruptedException {
+    public AgentResult monitor(String name, long timeoutMs) throws InterruptedException {
         return registry.monitor(name, timeoutMs);
     }
 

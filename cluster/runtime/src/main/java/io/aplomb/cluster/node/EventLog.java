@@ -40,14 +40,14 @@ final class EventLog {
             }
         }
         LOG.info("{} {} {} {}", event.kind(), event.node(), event.subject(), event.text());
-        listeners.forEach(each -> tell(each, event));
+        listeners.forEach(each -> notifyListener(each, event));
     }
 
-    private static void tell(Consumer<NodeEvent> listener, NodeEvent event) {
+    private static void notifyListener(Consumer<NodeEvent> listener, NodeEvent event) {
         try {
             listener.accept(event);
-        } catch (RuntimeException fault) {
-            LOG.error("an event listener failed", fault);
+        } catch (RuntimeException failure) {
+            LOG.error("an event listener failed", failure);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.node;
 
-import io.aplomb.cluster.agent.AgentPlaces;
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.AgentSpool;
 import io.aplomb.cluster.agent.Agents;
 import io.aplomb.cluster.agent.Executor;
@@ -14,27 +14,27 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.Message;
-import io.aplomb.cluster.controller.OperationOrder;
+import io.aplomb.cluster.controller.NodeMessage;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.cluster.controller.Rehearsal;
+import io.aplomb.cluster.controller.FailoverWarmup;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.heartbeat.DownCause;
 import io.aplomb.cluster.heartbeat.LinkListener;
 import io.aplomb.cluster.heartbeat.LinkLoss;
 import io.aplomb.cluster.heartbeat.Links;
 import io.aplomb.cluster.model.SafetySettings;
-import io.aplomb.cluster.notify.Alerts;
+import io.aplomb.cluster.notify.AlertService;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.cluster.store.MemberId;
 import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
-import io.aplomb.cluster.watchdog.Guard;
-import io.aplomb.cluster.watchdog.GuardDiary;
-import io.aplomb.cluster.watchdog.GuardReport;
-import io.aplomb.cluster.watchdog.GuardSettings;
+import io.aplomb.cluster.watchdog.LeaseWatchdog;
+import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
+import io.aplomb.cluster.watchdog.WatchdogReport;
+import io.aplomb.cluster.watchdog.LeaseWatchdogSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -58,41 +58,41 @@ import org.slf4j.LoggerFactory;
 /** A running node, which wires together the store, the links, the lease watchdog, the executor and the {@link Controller} that directs them. <p>The controller thread starts all actions and never waits for them. Their results come back as inputs. */
 final class LiveNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(LiveNode.class);
-    private static final int OPERATIONS_AT_ONCE = 16;
+    private static final int MAX_CONCURRENT_OPERATIONS = 16;
 
     /** Exit code for an internal error: EX_SOFTWARE of sysexits(3). */
-    private static final int DEFECT = 70;
+    private static final int EX_SOFTWARE = 70;
 
-    private static final int FOUNDING_S = 5;
-    private static final long LOOK_NS = 100_000_000;
-    private static final long CERTIFICATE_NS = 3_600_000_000_000L;
+    private static final int BOOTSTRAP_TIMEOUT_S = 5;
+    private static final long POLL_INTERVAL_NS = 100_000_000;
+    private static final long CERTIFICATE_CHECK_NS = 3_600_000_000_000L;
 
     /** Number of warm-up runs. The first loads classes, and the others trigger JIT compilation. */
-    private static final int REHEARSALS = 3;
+    private static final int WARMUP_RUNS = 3;
 
     private final String self;
     private final NodeFiles files;
     private final NodeSettings settings;
-    private final Renewal renewal;
+    private final NodeCertificateRenewal renewal;
     private final EventLog events = new EventLog();
-    private final ClusterNews news;
-    private final StateKeeper keeper;
+    private final ClusterEventEmitter emitter;
+    private final ReplicatedClusterState stateMachine;
     private final Controller controller;
     private final ControlLoop loop;
-    private final Guard guard;
-    private final LeaseKeeper leases;
+    private final LeaseWatchdog leaseWatchdog;
+    private final NodeLease leases;
     private final NodeFencing fencing;
     private final Agents agents;
     private final AgentSpool spool;
     private final Executor executor;
-    private final Stopping stopping;
+    private final ResourceShutdown stopping;
     private final Links links;
-    private final Tuning tuning;
-    private final WatchdogNews watchdog = new WatchdogNews(this);
-    private final Returns returns = new Returns(this);
-    private final StoreWatch stores = new StoreWatch();
-    private final Alerts alerts;
-    private final OwnStore own;
+    private final SafetyTuning tuning;
+    private final HardwareWatchdogPublisher hardwareWatchdog = new HardwareWatchdogPublisher(this);
+    private final NodeRejoins rejoins = new NodeRejoins(this);
+    private final ReplicationMonitor stores = new ReplicationMonitor();
+    private final AlertService alerts;
+    private final LocalStore localStore;
     private final Consumer<Long> superseded;
 
     /** Replaced when this node continues alone. */
@@ -102,23 +102,23 @@ final class LiveNode implements ClusterNode {
     private final Object replacing = new Object();
 
     /** The membership according to this machine's disk. If its generation is newer than the committed one, it is committed next. */
-    private volatile Membership begun;
+    private volatile Membership localMembership;
 
     /** The membership last written to disk. Confined to the store's thread. */
-    private @Nullable Membership kept;
+    private @Nullable Membership savedMembership;
 
     /** An operator's fencing confirmation that could not be committed for lack of a leader. */
-    private volatile Command.@Nullable RecordFencing confirmed;
+    private volatile Command.@Nullable RecordFencing pendingConfirmation;
 
     private final CountDownLatch left = new CountDownLatch(1);
 
     /** Operations that are waiting for a lease. Confined to the controller thread. */
-    private final Deque<OperationOrder> waiting = new ArrayDeque<>();
+    private final Deque<OperationRequest> waiting = new ArrayDeque<>();
 
-    private long lastLookNs = System.nanoTime();
+    private long lastPollNs = System.nanoTime();
     private long lastCertificateNs = System.nanoTime();
     private volatile boolean caughtUp;
-    private volatile String broken = "";
+    private volatile String failureReason = "";
     private volatile boolean closed;
 
     private LiveNode(
@@ -129,76 +129,76 @@ final class LiveNode implements ClusterNode {
             Consumer<Long> superseded)
             throws IOException, GeneralSecurityException {
         this.self = known.name();
-        this.renewal = new Renewal(state, known, InstantSource.system());
-        boolean _ = membership.find(self).map(renewal::check).orElse(false);
+        this.renewal = new NodeCertificateRenewal(state, known, InstantSource.system());
+        boolean _ = membership.find(self).map(renewal::renewIfDue).orElse(false);
         ClusterIdentity identity = renewal.identity();
-        this.begun = membership;
+        this.localMembership = membership;
         this.superseded = superseded;
         this.settings = settings;
-        this.news = new ClusterNews(settings.news());
+        this.emitter = new ClusterEventEmitter(settings.eventSink());
         this.files = new NodeFiles(state);
         this.controller =
                 new Controller(self, UUID.randomUUID().toString(), Map.of(), System.nanoTime());
         this.loop =
                 new ControlLoop(
-                        self, controller, this::look, this::carryOut, LiveNode::endByDefect);
-        this.keeper = new StateKeeper(membership, this::changed);
-        this.own = ownStore(membership);
-        try (Parts parts = new Parts()) {
-            GuardDiary diary = files.guardDiary();
-            news.guardBefore(diary);
-            this.guard = parts.add(Guard.start(GuardSettings.DEFAULT, diary, this::guardSays));
+                        self, controller, this::poll, this::applyEffect, LiveNode::haltOnError);
+        this.stateMachine = new ReplicatedClusterState(membership, this::changed);
+        this.localStore = createLocalStore(membership);
+        try (StartupComponents parts = new StartupComponents()) {
+            LeaseWatchdogLog reportLog = files.watchdogLog();
+            emitter.replayWatchdogLog(reportLog);
+            this.leaseWatchdog = parts.add(LeaseWatchdog.start(LeaseWatchdogSettings.DEFAULT, reportLog, this::onWatchdogReport));
             this.leases =
-                    new LeaseKeeper(
+                    new NodeLease(
                             self,
                             new LeaseFile(state, System.nanoTime()),
-                            guard,
-                            () -> loop.tell(new Input.Tick()));
+                            leaseWatchdog,
+                            () -> loop.submit(new Input.Tick()));
             this.fencing = parts.add(settings.fencing().apply(self));
-            AgentPlaces places = AgentPlaces.of(self, state);
-            this.agents = parts.add(Agents.open(places, fencing));
+            AgentPaths paths = AgentPaths.of(self, state);
+            this.agents = parts.add(Agents.open(paths, fencing));
             this.executor =
                     parts.add(
                             Executor.start(
                                     SystemTime.INSTANCE,
                                     agents,
-                                    new ExecutorNews(loop, guard, news),
-                                    OPERATIONS_AT_ONCE,
+                                    new ExecutorEventForwarder(loop, leaseWatchdog, emitter),
+                                    MAX_CONCURRENT_OPERATIONS,
                                     1));
-            this.stopping = new Stopping(executor, () -> loop.tell(new Input.AllStopped()));
-            loop.tell(new Input.Restored(keeper.state()));
+            this.stopping = new ResourceShutdown(executor, () -> loop.submit(new Input.AllStopped()));
+            loop.submit(new Input.Restored(stateMachine.state()));
             if (files.takeRecovered()) {
                 // The operator who started this generation has confirmed that the others are down.
-                membership.members().forEach(each -> loop.tell(new Input.Confirmed(each.name())));
+                membership.members().forEach(each -> loop.submit(new Input.Confirmed(each.name())));
             }
-            this.links = parts.add(Links.start(identity, settings.links(), new Hearing(), leases));
-            links.setPeers(Places.peers(membership));
-            this.tuning = new Tuning(settings.links(), links, guard);
-            this.store = parts.add(own.open(membership, keeper, new Watching()));
-            this.alerts = parts.add(new Alerts(self, this::submit));
-            this.spool = AgentSpool.open(places, new AgentQuestions(this), settings.program());
+            this.links = parts.add(Links.start(identity, settings.links(), new LinkEventHandler(), leases));
+            links.setPeers(MembershipConversions.peers(membership));
+            this.tuning = new SafetyTuning(settings.links(), links, leaseWatchdog);
+            this.store = parts.add(localStore.open(membership, stateMachine, new StoreEventHandler()));
+            this.alerts = parts.add(new AlertService(self, this::submit));
+            this.spool = AgentSpool.open(paths, new AgentRequestHandler(this), settings.program());
             parts.complete();
         }
-        var _ = links.ended().whenComplete((_, fault) -> linksEnded(fault));
+        var _ = links.ended().whenComplete((_, error) -> linksEnded(error));
         loop.start();
-        Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::rehearse);
+        Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
     }
 
-    private void linksEnded(@Nullable Throwable fault) {
-        if (fault != null) {
-            endByDefect(fault);
+    private void linksEnded(@Nullable Throwable error) {
+        if (error != null) {
+            haltOnError(error);
         }
     }
 
     /** Halts the process after the failure of a component without which this node would keep its resources but not manage them. Other nodes then consider it dead, and the watchdog stops its resources. */
-    private static void endByDefect(Throwable fault) {
-        LOG.error("this node is halting because of an internal error", fault);
-        Runtime.getRuntime().halt(DEFECT);
+    private static void haltOnError(Throwable error) {
+        LOG.error("this node is halting because of an internal error", error);
+        Runtime.getRuntime().halt(EX_SOFTWARE);
     }
 
-    private static void rehearse() {
-        for (int i = 0; i < REHEARSALS; i++) {
-            List<OperationOrder> _ = Rehearsal.run();
+    private static void warmUp() {
+        for (int i = 0; i < WARMUP_RUNS; i++) {
+            List<OperationRequest> _ = FailoverWarmup.run();
         }
     }
 
@@ -215,7 +215,7 @@ final class LiveNode implements ClusterNode {
                 ClusterIdentity.load(state)
                         .orElseThrow(
                                 () -> new IOException(state + ": the node's certificate is missing"));
-        Membership membership = OwnStore.membership(files, identity.name()).orElseThrow();
+        Membership membership = LocalStore.membership(files, identity.name()).orElseThrow();
         try {
             return new LiveNode(state, membership, identity, settings, superseded);
         } catch (GeneralSecurityException unusable) {
@@ -223,27 +223,27 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    private OwnStore ownStore(Membership membership) throws IOException {
+    private LocalStore createLocalStore(Membership membership) throws IOException {
         Member me =
                 membership
                         .find(self)
                         .orElseThrow(() -> new IOException(self + " is not in its own membership"));
-        return new OwnStore(files, membership.id(), me, renewal, settings, this::isTrusted);
+        return new LocalStore(files, membership.id(), me, renewal, settings, this::isTrusted);
     }
 
     /** Trusts every certificate holder except former members, so that members not yet known here are accepted. */
     private boolean isTrusted(NodeSubject subject) {
-        return !keeper.state().departed().contains(subject.id().toString());
+        return !stateMachine.state().departed().contains(subject.id().toString());
     }
 
-    private void beginAnew(long generation) {
-        broken = "the other nodes continued without this node; it is rejoining them";
-        LOG.warn("{} (generation {})", broken, generation);
+    private void rejoin(long generation) {
+        failureReason = "the other nodes continued without this node; it is rejoining them";
+        LOG.warn("{} (generation {})", failureReason, generation);
         Thread.ofVirtual().start(() -> superseded.accept(generation));
     }
 
     /** Makes this node the only voter, because the other node of a two-node cluster is certainly down. */
-    private void goOnAlone(String reason) {
+    private void continueAlone(String reason) {
         synchronized (replacing) {
             if (!closed) {
                 LOG.warn("{} continues alone: {}", self, reason);
@@ -255,22 +255,22 @@ final class LiveNode implements ClusterNode {
     private void replaceStore() {
         store.close();
         try {
-            begun = own.goOnAlone(keeper.state().membership());
-            store = own.open(begun, keeper, new Watching());
+            localMembership = localStore.continueAlone(stateMachine.state().membership());
+            store = localStore.open(localMembership, stateMachine, new StoreEventHandler());
         } catch (IOException refused) {
-            broken = "cannot continue alone: " + refused.getMessage();
-            LOG.error("{}", broken);
+            failureReason = "cannot continue alone: " + refused.getMessage();
+            LOG.error("{}", failureReason);
         }
     }
 
     /** Commits the new generation on becoming leader. The other nodes have no vote until they return. */
-    private void agreeOnGeneration() {
-        if (keeper.state().membership().generation() < begun.generation()) {
-            submitLater(new Command.ChangeMembership(null, begun));
+    private void commitGeneration() {
+        if (stateMachine.state().membership().generation() < localMembership.generation()) {
+            submitLater(new Command.ChangeMembership(null, localMembership));
         }
-        Command.RecordFencing record = confirmed;
+        Command.RecordFencing record = pendingConfirmation;
         if (record != null) {
-            confirmed = null;
+            pendingConfirmation = null;
             submitLater(record);
         }
     }
@@ -282,12 +282,12 @@ final class LiveNode implements ClusterNode {
 
     @Override
     public ClusterState state() {
-        return keeper.state();
+        return stateMachine.state();
     }
 
     @Override
-    public CompletableFuture<ClusterState> settled() {
-        return Answers.answered(store.barrier().thenApply(_ -> keeper.state()));
+    public CompletableFuture<ClusterState> currentState() {
+        return NodeFutures.mapFailure(store.barrier().thenApply(_ -> stateMachine.state()));
     }
 
     @Override
@@ -296,19 +296,19 @@ final class LiveNode implements ClusterNode {
                 && record.fencing().device().equals(FencingRecord.HUMAN)) {
             String target = record.fencing().target();
             fencing.confirm(target);
-            loop.tell(new Input.Confirmed(target));
+            loop.submit(new Input.Confirmed(target));
             if (store.status().leader().isEmpty()) {
                 // This lets the survivor of two nodes continue. Nothing can be committed before
                 // that.
-                confirmed = record;
+                pendingConfirmation = record;
                 return CompletableFuture.completedFuture(
-                        new Reply.Accepted(keeper.state().version()));
+                        new Reply.Accepted(stateMachine.state().version()));
             }
         }
-        return Answers.answered(
-                keeper.founded()
+        return NodeFutures.mapFailure(
+                stateMachine.bootstrapped()
                         // on timeout, let the store report why it has no leader
-                        .completeOnTimeout(null, FOUNDING_S, TimeUnit.SECONDS)
+                        .completeOnTimeout(null, BOOTSTRAP_TIMEOUT_S, TimeUnit.SECONDS)
                         .thenCompose(
                                 _ ->
                                         store.submit(
@@ -322,48 +322,48 @@ final class LiveNode implements ClusterNode {
 
     @Override
     public CompletableFuture<Reply> changeMembership(Membership known, Membership wanted) {
-        return Answers.onThread(() -> new MembershipSteps(this, store).become(known, wanted));
+        return NodeFutures.onThread(() -> new MembershipSteps(this, store).changeTo(known, wanted));
     }
 
     @Override
     public NodeView view() {
-        return NodeViews.of(self, controller, keeper, leases, links, store, events, troubles());
+        return NodeViews.of(self, controller, stateMachine, leases, links, store, events, unavailableReason());
     }
 
-    private String troubles() {
-        return broken.isEmpty() ? controller.waiting() : broken;
-    }
-
-    @Override
-    public CompletableFuture<Boolean> idle(Duration limit) {
-        return Answers.onThread(() -> new Idleness(this).await(limit));
+    private String unavailableReason() {
+        return failureReason.isEmpty() ? controller.waitReason() : failureReason;
     }
 
     @Override
-    public CompletableFuture<AgentRun> debug(AgentCall call) {
-        return Answers.onThread(
+    public CompletableFuture<Boolean> awaitIdle(Duration timeout) {
+        return NodeFutures.onThread(() -> new IdleWaiter(this).await(timeout));
+    }
+
+    @Override
+    public CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call) {
+        return NodeFutures.onThread(
                 () -> {
-                    var answer =
+                    var result =
                             executor.debug(
                                     call.agent(),
                                     call.resource(),
                                     call.operation(),
                                     call.parameters(),
                                     call.verbose(),
-                                    call.limit().toMillis());
-                    return new AgentRun(
-                            answer.rc(),
-                            answer.status() == OperationResult.Status.TIMEOUT,
-                            answer.exitReason(),
-                            answer.output().text(),
-                            answer.output().error());
+                                    call.timeout().toMillis());
+                    return new AgentDebugResult(
+                            result.rc(),
+                            result.status() == OperationResult.Status.TIMEOUT,
+                            result.exitReason(),
+                            result.output().text(),
+                            result.output().error());
                 });
     }
 
     @Override
-    public CompletableFuture<FencingRecord> fence(String target, String action, Duration limit) {
-        long session = keeper.state().sessionNumber(target);
-        return fencing.fence(target, action, limit.toMillis(), 0)
+    public CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout) {
+        long session = stateMachine.state().sessionNumber(target);
+        return fencing.fence(target, action, timeout.toMillis(), 0)
                 .thenCompose(
                         record ->
                                 submit(new Command.RecordFencing(record, session))
@@ -377,20 +377,20 @@ final class LiveNode implements ClusterNode {
 
     /** Runs to completion even if the caller is interrupted, because a partial stop would leave resources unsupervised. */
     @Override
-    public boolean stop(Duration limit) {
-        return Answers.onThread(() -> leave(limit)).join(); // not interruptible
+    public boolean stop(Duration timeout) {
+        return NodeFutures.onThread(() -> leave(timeout)).join(); // not interruptible
     }
 
-    private boolean leave(Duration limit) throws InterruptedException {
+    private boolean leave(Duration timeout) throws InterruptedException {
         if (closed) {
             return true;
         }
-        loop.tell(new Input.LeaveRequested());
-        if (left.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        loop.submit(new Input.LeaveRequested());
+        if (left.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             close();
             return true;
         }
-        LOG.warn("{} did not leave gracefully within {}; stopping its resources", self, limit);
+        LOG.warn("{} did not leave gracefully within {}; stopping its resources", self, timeout);
         stopHere();
         return false;
     }
@@ -407,7 +407,7 @@ final class LiveNode implements ClusterNode {
             // Do this while the other nodes still consider this one alive and do not start its
             // resources.
             LOG.warn("leaving these resources to the lease watchdog: {}", executor.held());
-            guard.closeAndStop();
+            leaseWatchdog.closeAndStop();
         }
         close();
     }
@@ -424,12 +424,12 @@ final class LiveNode implements ClusterNode {
         spool.close();
         agents.close();
         fencing.close();
-        guard.close();
+        leaseWatchdog.close();
     }
 
     /** Handles a change of the replicated state. Called on the store's thread. */
     private void changed(Input input) {
-        loop.tell(input);
+        loop.submit(input);
         ClusterState now =
                 switch (input) {
                     case Input.Applied applied
@@ -447,69 +447,69 @@ final class LiveNode implements ClusterNode {
     /** Applies a new configuration locally. Errors must not propagate, because they would stop the store on all nodes at once. */
     private void adopt(ClusterState now) {
         try {
-            links.setPeers(Places.peers(now.membership()));
-            tuning.become(SafetySettings.of(now.cib()).settings());
+            links.setPeers(MembershipConversions.peers(now.membership()));
+            tuning.update(SafetySettings.of(now.cib()).settings());
             fencing.configuration(now);
         } catch (RuntimeException defect) {
             LOG.error("cannot apply the committed configuration on this node", defect);
         }
-        keep(now.membership());
+        saveMembership(now.membership());
     }
 
-    private void keep(Membership now) {
-        if (now.equals(kept)) {
+    private void saveMembership(Membership now) {
+        if (now.equals(savedMembership)) {
             return;
         }
         try {
             files.write(now);
-            kept = now;
-        } catch (IOException full) {
-            LOG.error("cannot save the membership: {}", full.getMessage());
+            savedMembership = now;
+        } catch (IOException failure) {
+            LOG.error("cannot save the membership: {}", failure.getMessage());
         }
     }
 
     /** Returns whether a membership concerns this incarnation of the node. The log is replayed from its start, and entries from before the node joined or rejoined are obsolete. */
     private boolean isOfThisNode(Membership now) {
-        return now.generation() >= begun.generation()
+        return now.generation() >= localMembership.generation()
                 && now.find(self)
                         .map(Member::identity)
-                        .equals(begun.find(self).map(Member::identity));
+                        .equals(localMembership.find(self).map(Member::identity));
     }
 
-    private List<Input> look() {
-        List<Input> seen = new ArrayList<>(1);
-        lookAtLease().ifPresent(seen::add);
-        alerts.look(keeper.state(), controller.isInOffice());
-        if (System.nanoTime() - lastLookNs > LOOK_NS) {
-            lastLookNs = System.nanoTime();
-            tuning.look();
-            lookAtCertificate();
-            watchdog.look();
+    private List<Input> poll() {
+        List<Input> inputs = new ArrayList<>(1);
+        checkLease().ifPresent(inputs::add);
+        alerts.update(stateMachine.state(), controller.isEstablishedLeader());
+        if (System.nanoTime() - lastPollNs > POLL_INTERVAL_NS) {
+            lastPollNs = System.nanoTime();
+            tuning.poll();
+            checkCertificate();
+            hardwareWatchdog.poll();
             StoreStatus status = store.status();
-            Leadership.correction(status, controller.leader(), controller.leadsTerm())
+            LeadershipReconciler.correction(status, controller.leader(), controller.leaderTerm())
                     .ifPresent(
                             input -> {
                                 caughtUp = caughtUp || input instanceof Input.Leads;
-                                seen.add(input);
+                                inputs.add(input);
                             });
-            if (controller.isInOffice()) {
-                returns.look(keeper.state(), controller::isOfThisGeneration);
-                seen.addAll(stores.look(status, links::isUp, lastLookNs));
+            if (controller.isEstablishedLeader()) {
+                rejoins.poll(stateMachine.state(), controller::isOfThisGeneration);
+                inputs.addAll(stores.poll(status, links::isUp, lastPollNs));
             }
         }
-        return seen;
+        return inputs;
     }
 
-    private void lookAtCertificate() {
-        if (System.nanoTime() - lastCertificateNs > CERTIFICATE_NS) {
+    private void checkCertificate() {
+        if (System.nanoTime() - lastCertificateNs > CERTIFICATE_CHECK_NS) {
             lastCertificateNs = System.nanoTime();
             Thread.ofVirtual().start(this::renew);
         }
     }
 
     private void renew() {
-        Optional<Member> me = keeper.state().membership().find(self);
-        if (me.isPresent() && renewal.check(me.get())) {
+        Optional<Member> me = stateMachine.state().membership().find(self);
+        if (me.isPresent() && renewal.renewIfDue(me.get())) {
             try {
                 links.setIdentity(renewal.identity());
             } catch (GeneralSecurityException unusable) {
@@ -518,52 +518,52 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    private Optional<Input> lookAtLease() {
+    private Optional<Input> checkLease() {
         Optional<Input> change =
-                switch (leases.look()) {
+                switch (leases.poll()) {
                     case NONE -> Optional.empty();
                     case HELD -> Optional.of(new Input.LeaseHeld());
-                    case LAPSED -> Optional.of(new Input.LeaseLapsed());
+                    case LAPSED -> Optional.of(new Input.LeaseExpired());
                 };
-        while (!waiting.isEmpty() && leases.leftNs() > 0) {
-            begin(waiting.remove());
+        while (!waiting.isEmpty() && leases.remainingNs() > 0) {
+            execute(waiting.remove());
         }
         return change;
     }
 
-    private void carryOut(Effect effect) {
+    private void applyEffect(Effect effect) {
         switch (effect) {
             case Effect.Submit submit -> submitLater(submit.command());
             case Effect.Send send -> send(send.to(), send.message());
             case Effect.Execute execute -> {
-                if (leases.leftNs() > 0) {
-                    begin(execute.order());
+                if (leases.remainingNs() > 0) {
+                    execute(execute.request());
                 } else {
-                    waiting.add(execute.order());
+                    waiting.add(execute.request());
                 }
             }
             case Effect.Forget forget -> forget(forget.resource());
             case Effect.StopEverything stop -> {
                 waiting.clear();
-                stopping.begin(stop.reason());
+                stopping.start(stop.reason());
             }
             case Effect.Fence fence -> fence(fence);
             case Effect.UpdateLeases update -> {
                 leases.update(update);
-                links.hurry();
+                links.heartbeatNow();
             }
-            case Effect.TellBarred tell ->
+            case Effect.ReportRevocation notification ->
                     send(
-                            tell.to(),
-                            new Message.Barred(
-                                    tell.node(),
-                                    tell.session(),
-                                    tell.bar(),
-                                    leases.remainingMs(tell.node())));
-            case Effect.OnLapse lapse -> leases.policy(lapse.policy());
-            case Effect.GoOnAlone alone ->
-                    Thread.ofVirtual().start(() -> goOnAlone(alone.reason()));
-            case Effect.BeginAnew anew -> beginAnew(anew.generation());
+                            notification.to(),
+                            new NodeMessage.RevocationAck(
+                                    notification.node(),
+                                    notification.session(),
+                                    notification.revocation(),
+                                    leases.remainingMs(notification.node())));
+            case Effect.SetLeaseExpiryPolicy lapse -> leases.policy(lapse.policy());
+            case Effect.ContinueAlone alone ->
+                    Thread.ofVirtual().start(() -> continueAlone(alone.reason()));
+            case Effect.RejoinGeneration restart -> rejoin(restart.generation());
             case Effect.Left _ -> left.countDown();
             case Effect.Report report -> report(report.event());
         }
@@ -573,7 +573,7 @@ final class LiveNode implements ClusterNode {
         // Do not report events from the replay of old log entries.
         if (caughtUp) {
             events.add(event);
-            news.event(event, System.currentTimeMillis());
+            emitter.event(event, System.currentTimeMillis());
         }
     }
 
@@ -587,41 +587,41 @@ final class LiveNode implements ClusterNode {
                                                 "{} was not committed: {}",
                                                 command,
                                                 failure.toString());
-                                        loop.tell(
+                                        loop.submit(
                                                 new Input.NotCommitted(
                                                         command, failure.toString()));
                                     }
                                 });
     }
 
-    private void send(String to, Message message) {
+    private void send(String to, NodeMessage message) {
         if (to.equals(self)) {
-            loop.tell(new Input.Received(self, message));
+            loop.submit(new Input.Received(self, message));
         } else if (!links.send(to, message.encode())) {
             LOG.debug("{} to {} was dropped", message, to);
         }
     }
 
-    private void begin(OperationOrder order) {
-        if (!order.operation().equals("cancel")) {
-            news.begins(order);
-            executor.execute(order);
+    private void execute(OperationRequest request) {
+        if (!request.operation().equals("cancel")) {
+            emitter.operationStarted(request);
+            executor.execute(request);
             return;
         }
-        String operation = order.parameters().getOrDefault("CRM_meta_operation", "monitor");
-        boolean _ = executor.cancel(order.resource(), operation, order.intervalMs());
+        String operation = request.parameters().getOrDefault("CRM_meta_operation", "monitor");
+        boolean _ = executor.cancel(request.resource(), operation, request.intervalMs());
         long nowS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
-        loop.tell(
+        loop.submit(
                 new Input.Finished(
                         new OperationResult(
-                                order, 0, 0, OperationResult.Status.DONE, "", 0, 0, nowS, nowS)));
+                                request, 0, 0, OperationResult.Status.DONE, "", 0, 0, nowS, nowS)));
     }
 
     private void forget(String resource) {
-        for (OperationOrder order : executor.recurring()) {
-            if (order.resource().equals(resource)) {
+        for (OperationRequest request : executor.recurring()) {
+            if (request.resource().equals(resource)) {
                 boolean _ =
-                        executor.cancel(order.resource(), order.operation(), order.intervalMs());
+                        executor.cancel(request.resource(), request.operation(), request.intervalMs());
             }
         }
     }
@@ -631,7 +631,7 @@ final class LiveNode implements ClusterNode {
                 fencing.fence(fence.target(), fence.action(), fence.timeoutMs(), fence.delayMs())
                         .whenComplete(
                                 (record, failure) ->
-                                        loop.tell(
+                                        loop.submit(
                                                 new Input.FencingFinished(
                                                         record != null
                                                                 ? record
@@ -645,51 +645,51 @@ final class LiveNode implements ClusterNode {
                                                                         String.valueOf(failure)))));
     }
 
-    private void guardSays(GuardReport said) {
-        switch (said) {
-            case GuardReport.Ready ready -> LOG.info("the lease watchdog is process {}", ready.pid());
-            case GuardReport.Seen _ -> {
+    private void onWatchdogReport(WatchdogReport watchdogReport) {
+        switch (watchdogReport) {
+            case WatchdogReport.Ready ready -> LOG.info("the lease watchdog is process {}", ready.pid());
+            case WatchdogReport.Acknowledged _ -> {
                 // handled by LeaseWatchdog itself
             }
-            case GuardReport.Lapsed lapsed -> {
+            case WatchdogReport.Lapsed lapsed -> {
                 LOG.warn("the lease has expired (detected {} ms late): {}", lapsed.lateMs(), lapsed.policy());
-                loop.tell(new Input.Tick());
+                loop.submit(new Input.Tick());
             }
-            case GuardReport.Stopped stopped -> {
-                news.guard(stopped);
+            case WatchdogReport.Stopped stopped -> {
+                emitter.watchdogStopped(stopped);
                 LOG.warn("the lease watchdog stopped {}: {}", stopped.id(), stopped.rc());
             }
-            case GuardReport.Demoted demoted -> LOG.warn("the lease watchdog demoted {}", demoted.id());
-            case GuardReport.AllStopped all ->
+            case WatchdogReport.Demoted demoted -> LOG.warn("the lease watchdog demoted {}", demoted.id());
+            case WatchdogReport.AllStopped all ->
                     LOG.warn("the lease watchdog finished in {} ms, {} failed", all.ms(), all.failed());
-            case GuardReport.SelfFencing self ->
+            case WatchdogReport.SelfFencing self ->
                     LOG.error("resetting this machine: {}", self.method());
-            case GuardReport.Watchdog fed -> watchdog.fed(fed.fed());
-            case GuardReport.Remark remark -> LOG.info("lease watchdog: {}", remark.text());
-            case GuardReport.Died died -> {
-                watchdog.fed(false);
-                LOG.error("the lease watchdog died: {}", died.how());
+            case WatchdogReport.HardwareWatchdog fed -> hardwareWatchdog.fed(fed.fed());
+            case WatchdogReport.Message remark -> LOG.info("lease watchdog: {}", remark.text());
+            case WatchdogReport.Died died -> {
+                hardwareWatchdog.fed(false);
+                LOG.error("the lease watchdog died: {}", died.cause());
             }
         }
     }
 
     /** Handles link events on the detector thread. */
-    private final class Hearing implements LinkListener {
+    private final class LinkEventHandler implements LinkListener {
         @Override
         public void peerUp(String peer) {
-            loop.tell(new Input.PeerUp(peer));
+            loop.submit(new Input.PeerUp(peer));
         }
 
         @Override
         public void peerDown(String peer, DownCause cause, long silentNs) {
-            news.peerDown(peer, cause, silentNs);
+            emitter.peerDown(peer, cause, silentNs);
             Input.Loss loss =
                     switch (cause) {
                         case PROCESS_DEATH -> Input.Loss.PROCESS_DEATH;
                         case GOODBYE -> Input.Loss.GOODBYE;
                         case SILENCE, GIVEN_UP, REMOVED -> Input.Loss.SILENCE;
                     };
-            loop.tell(new Input.PeerDown(peer, loss));
+            loop.submit(new Input.PeerDown(peer, loss));
             Store known = store;
             if (known != null) {
                 // the links start before the store
@@ -698,14 +698,14 @@ final class LiveNode implements ClusterNode {
         }
 
         @Override
-        public void linkDown(String peer, int link, LinkLoss why) {
-            news.link(peer, link, false);
-            event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + why);
+        public void linkDown(String peer, int link, LinkLoss reason) {
+            emitter.link(peer, link, false);
+            event(NodeEvent.Kind.LINK, peer, "link " + link + " is lost: " + reason);
         }
 
         @Override
         public void linkUp(String peer, int link) {
-            news.link(peer, link, true);
+            emitter.link(peer, link, true);
             event(NodeEvent.Kind.LINK, peer, "link " + link + " works");
         }
 
@@ -717,47 +717,47 @@ final class LiveNode implements ClusterNode {
 
         @Override
         public void message(String peer, byte[] bytes) {
-            Message message = Message.decode(bytes);
+            NodeMessage message = NodeMessage.decode(bytes);
             if (message != null) {
-                loop.tell(new Input.Received(peer, message));
+                loop.submit(new Input.Received(peer, message));
             }
         }
     }
 
     /** Handles store events. */
-    private final class Watching implements StoreListener {
+    private final class StoreEventHandler implements StoreListener {
         @Override
         public void applied(long term, long index, byte[] command, byte[] reply) {
             // The state machine reports these itself, in the same order.
         }
 
         @Override
-        public void leads(long term) {
+        public void becameLeader(long term) {
             caughtUp = true;
-            loop.tell(new Input.Leads(term));
-            agreeOnGeneration();
+            loop.submit(new Input.Leads(term));
+            commitGeneration();
         }
 
         @Override
-        public void follows(Optional<MemberId> leader, long term) {
+        public void becameFollower(Optional<MemberId> leader, long term) {
             caughtUp = caughtUp || leader.isPresent();
-            loop.tell(new Input.Follows(leader.map(MemberId::name).orElse(null), term));
+            loop.submit(new Input.Follows(leader.map(MemberId::name).orElse(null), term));
         }
 
         @Override
         public void removed() {
-            broken = "this node was removed from the cluster";
-            LOG.warn("{}", broken);
+            failureReason = "this node was removed from the cluster";
+            LOG.warn("{}", failureReason);
         }
 
         @Override
         public void superseded(long generation) {
-            beginAnew(generation);
+            rejoin(generation);
         }
 
         @Override
-        public void broken(String reason) {
-            broken = reason;
+        public void failed(String reason) {
+            failureReason = reason;
             LOG.error("the store has failed: {}", reason);
         }
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /** Changes the cluster membership one node at a time, so that every majority before a step overlaps every majority after it. A new member is committed first and then added to the store. A departing member is removed from the store first. */
 final class MembershipSteps {
     /** Timeout of one step, long enough for a new node to catch up. */
-    private static final long STEP_S = 100;
+    private static final long STEP_TIMEOUT_S = 100;
 
     private final ClusterNode node;
     private final Store store;
@@ -26,36 +26,36 @@ final class MembershipSteps {
     }
 
     /** Changes the membership to the target. Refused if it differs from {@code known} or is changed concurrently. */
-    Reply become(Membership known, Membership target)
+    Reply changeTo(Membership known, Membership target)
             throws InterruptedException, ExecutionException, TimeoutException {
         // Validate with a no-op change first, because the store removes a member before the
         // removal is committed.
-        Reply reply = agree(known, known);
+        Reply reply = commit(known, known);
         Membership now = known;
         for (Member member : known.members()) {
             boolean stays = target.find(member.name()).filter(it -> same(it, member)).isPresent();
             if (!stays && reply instanceof Reply.Accepted) {
                 Membership next = without(now, member);
-                store.setMembers(Places.store(next)).get(STEP_S, TimeUnit.SECONDS);
-                reply = agree(now, next);
+                store.setMembers(MembershipConversions.store(next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+                reply = commit(now, next);
                 now = next;
             }
         }
         for (Member member : target.members()) {
-            boolean there = now.find(member.name()).equals(Optional.of(member));
-            if (!there && reply instanceof Reply.Accepted) {
+            boolean unchanged = now.find(member.name()).equals(Optional.of(member));
+            if (!unchanged && reply instanceof Reply.Accepted) {
                 Membership next = with(now, member);
-                reply = agree(now, next);
+                reply = commit(now, next);
                 if (reply instanceof Reply.Accepted) {
-                    store.setMembers(Places.store(next)).get(STEP_S, TimeUnit.SECONDS);
+                    store.setMembers(MembershipConversions.store(next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
                 }
                 now = next;
             }
         }
         if (reply instanceof Reply.Refused) {
             // Undo any partial change, so that the store matches the committed membership.
-            Membership agreed = node.settled().get(STEP_S, TimeUnit.SECONDS).membership();
-            store.setMembers(Places.store(agreed)).get(STEP_S, TimeUnit.SECONDS);
+            Membership committed = node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS).membership();
+            store.setMembers(MembershipConversions.store(committed)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
         }
         return reply;
     }
@@ -65,14 +65,14 @@ final class MembershipSteps {
         return one.identity().equals(other.identity());
     }
 
-    private Reply agree(Membership known, Membership next)
+    private Reply commit(Membership known, Membership next)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return node.submit(new Command.ChangeMembership(known, next)).get(STEP_S, TimeUnit.SECONDS);
+        return node.submit(new Command.ChangeMembership(known, next)).get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
     }
 
-    private static Membership without(Membership membership, Member gone) {
+    private static Membership without(Membership membership, Member removed) {
         List<Member> members = new ArrayList<>(membership.members());
-        members.removeIf(member -> member.name().equals(gone.name()));
+        members.removeIf(member -> member.name().equals(removed.name()));
         return new Membership(
                 membership.cluster(), membership.id(), membership.generation(), members);
     }

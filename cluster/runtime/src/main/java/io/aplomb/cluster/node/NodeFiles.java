@@ -2,7 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
-import io.aplomb.cluster.watchdog.GuardDiary;
+import io.aplomb.cluster.watchdog.LeaseWatchdogLog;
 import io.aplomb.host.security.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,15 +30,15 @@ public final class NodeFiles {
         return state.resolve("store");
     }
 
-    GuardDiary guardDiary() {
-        return new GuardDiary(state.resolve("guard"));
+    LeaseWatchdogLog watchdogLog() {
+        return new LeaseWatchdogLog(state.resolve("guard"));
     }
 
     private Path membershipFile() {
         return state.resolve("membership");
     }
 
-    private Path begunFile() {
+    private Path initializedFile() {
         return state.resolve("begun");
     }
 
@@ -61,37 +61,37 @@ public final class NodeFiles {
     }
 
     /** Returns the identity with which the store was initialized, or empty if it has not been. */
-    Optional<String> begun() throws IOException {
-        Path file = begunFile();
+    Optional<String> initializedIdentity() throws IOException {
+        Path file = initializedFile();
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }
 
     /** Records that the store was initialized, which must never happen again with the same identity. */
-    void begin(String identity) throws IOException {
-        if (!begun().equals(Optional.of(identity))) {
-            SecretFile.write(begunFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
+    void markInitialized(String identity) throws IOException {
+        if (!initializedIdentity().equals(Optional.of(identity))) {
+            SecretFile.write(initializedFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** Allows the store to be initialized again, because the other nodes no longer count this node's vote. */
-    void beginAnew() throws IOException {
-        SecretFile.delete(begunFile());
+    void clearInitialized() throws IOException {
+        SecretFile.delete(initializedFile());
     }
 
     /** Records, for the next start only, that an operator has made this node start a new generation. */
-    void noteRecovered() throws IOException {
+    void markRecovered() throws IOException {
         SecretFile.write(state.resolve(RECOVERED), new byte[0]);
     }
 
     /** Returns whether a recovery was recorded, and clears the record. */
     boolean takeRecovered() throws IOException {
-        boolean said = Files.exists(state.resolve(RECOVERED));
+        boolean recovered = Files.exists(state.resolve(RECOVERED));
         SecretFile.delete(state.resolve(RECOVERED));
-        return said;
+        return recovered;
     }
 
     /** Deletes the membership, so that this node is no longer in a cluster. Its identity must be deleted separately. */
-    public void forget() throws IOException {
+    public void deleteMembership() throws IOException {
         SecretFile.delete(membershipFile());
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Member;
-import io.aplomb.cluster.controller.PendingOrder;
+import io.aplomb.cluster.controller.PendingRequest;
 import io.aplomb.cluster.heartbeat.Links;
 import io.aplomb.cluster.heartbeat.LinksReport;
 import io.aplomb.cluster.node.NodeView.LinkView;
@@ -22,20 +22,20 @@ import java.util.concurrent.TimeoutException;
 
 /** Assembles a {@link NodeView} from the components of a node. */
 final class NodeViews {
-    private static final long ANSWER_MS = 500;
+    private static final long REPORT_TIMEOUT_MS = 500;
 
     private NodeViews() {}
 
     static NodeView of(
             String self,
             Controller controller,
-            StateKeeper keeper,
-            LeaseKeeper leases,
+            ReplicatedClusterState stateMachine,
+            NodeLease leases,
             Links links,
             Store store,
             EventLog events,
-            String broken) {
-        ClusterState state = keeper.state();
+            String failureReason) {
+        ClusterState state = stateMachine.state();
         StoreStatus status = store.status();
         Map<String, LinksReport.PeerReport> peers = peers(links);
         List<MemberView> members = new ArrayList<>();
@@ -53,10 +53,10 @@ final class NodeViews {
                 self,
                 status.leader().map(MemberId::name).orElse(""),
                 status.term(),
-                keeper.index(),
-                lack(state, status, members, broken),
-                Math.max(0, TimeUnit.NANOSECONDS.toMillis(leases.leftNs())),
-                controller.isInOffice() ? busy(state) : List.of(),
+                stateMachine.index(),
+                noQuorumReason(state, status, members, failureReason),
+                Math.max(0, TimeUnit.NANOSECONDS.toMillis(leases.remainingNs())),
+                controller.isEstablishedLeader() ? pendingOperations(state) : List.of(),
                 members,
                 events.newest());
     }
@@ -65,12 +65,12 @@ final class NodeViews {
         Map<String, LinksReport.PeerReport> peers = new HashMap<>();
         try {
             links.report()
-                    .get(ANSWER_MS, TimeUnit.MILLISECONDS)
+                    .get(REPORT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .peers()
                     .forEach(peer -> peers.put(peer.name(), peer));
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException silent) {
+        } catch (ExecutionException | TimeoutException unavailable) {
             // Report all peers as unreachable.
             peers.clear();
         }
@@ -90,15 +90,15 @@ final class NodeViews {
                 .toList();
     }
 
-    private static Optional<String> lack(
-            ClusterState state, StoreStatus status, List<MemberView> members, String broken) {
-        if (!broken.isEmpty()) {
-            return Optional.of(broken);
+    private static Optional<String> noQuorumReason(
+            ClusterState state, StoreStatus status, List<MemberView> members, String failureReason) {
+        if (!failureReason.isEmpty()) {
+            return Optional.of(failureReason);
         }
         if (status.leader().isPresent()) {
             return Optional.empty();
         }
-        long there =
+        long reachable =
                 members.stream()
                         .filter(MemberView::reachable)
                         .filter(
@@ -111,16 +111,16 @@ final class NodeViews {
         int voters = state.membership().voters();
         int quorum = state.membership().quorum();
         return Optional.of(
-                there >= quorum
+                reachable >= quorum
                         ? "an election is in progress"
                         : "%d of %d voters are reachable from here, %d are needed"
-                                .formatted(there, voters, quorum));
+                                .formatted(reachable, voters, quorum));
     }
 
-    private static List<String> busy(ClusterState state) {
+    private static List<String> pendingOperations(ClusterState state) {
         List<String> lines = new ArrayList<>();
-        for (PendingOrder pending : state.pending()) {
-            lines.add(pending.order().key() + " on " + pending.node());
+        for (PendingRequest pending : state.pending()) {
+            lines.add(pending.request().key() + " on " + pending.node());
         }
         return lines;
     }

@@ -12,7 +12,7 @@ enum RecordedRole {
 
     private static final int PROMOTED_RC = 8;
 
-    boolean runs() {
+    boolean isActive() {
         return this != STOPPED;
     }
 
@@ -20,7 +20,7 @@ enum RecordedRole {
     static RecordedRole of(Element history) {
         List<Element> operations =
                 history.children("lrm_rsc_op").stream()
-                        .sorted(Comparator.comparingLong(RecordedRole::call))
+                        .sorted(Comparator.comparingLong(RecordedRole::callId))
                         .toList();
         RecordedRole role = STOPPED;
         for (Element one : operations) {
@@ -29,23 +29,23 @@ enum RecordedRole {
         return role;
     }
 
-    private static long call(Element operation) {
+    private static long callId(Element operation) {
         try {
             return Long.parseLong(operation.attribute("call-id", "0"));
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException invalid) {
             return 0;
         }
     }
 
     private static RecordedRole after(RecordedRole before, Element operation) {
         String rc = operation.attribute("rc-code", "");
-        boolean well = rc.equals("0");
+        boolean succeeded = rc.equals("0");
         return switch (operation.attribute("operation", "")) {
-            case "start", "migrate_from", "demote" -> well ? STARTED : before;
-            case "promote" -> well ? PROMOTED : before;
-            case "stop", "migrate_to" -> well ? STOPPED : before;
+            case "start", "migrate_from", "demote" -> succeeded ? STARTED : before;
+            case "promote" -> succeeded ? PROMOTED : before;
+            case "stop", "migrate_to" -> succeeded ? STOPPED : before;
             case "monitor" ->
-                    well ? STARTED : rc.equals(Integer.toString(PROMOTED_RC)) ? PROMOTED : before;
+                    succeeded ? STARTED : rc.equals(Integer.toString(PROMOTED_RC)) ? PROMOTED : before;
             default -> before;
         };
     }

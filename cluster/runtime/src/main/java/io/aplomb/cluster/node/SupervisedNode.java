@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class SupervisedNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(SupervisedNode.class);
 
-    private static final long PAUSE_MS = 5_000;
+    private static final long RETRY_DELAY_MS = 5_000;
 
     private final Path state;
     private final NodeSettings settings;
@@ -34,24 +34,24 @@ final class SupervisedNode implements ClusterNode {
     SupervisedNode(Path state, NodeSettings settings) throws IOException {
         this.state = state;
         this.settings = settings;
-        this.node = LiveNode.start(state, settings, this::beginAnew);
+        this.node = LiveNode.start(state, settings, this::reinitialize);
     }
 
     /** Reinitializes the node, retrying indefinitely, because it is of no use to the cluster until that succeeds. */
-    private void beginAnew(long generation) {
-        boolean emptied = false;
+    private void reinitialize(long generation) {
+        boolean wiped = false;
         try {
             while (!isStopped()) {
                 try {
-                    emptied = emptied || empty(generation);
-                    startAnew();
+                    wiped = wiped || wipe(generation);
+                    restart();
                     return;
                 } catch (IOException refused) {
                     LOG.error("this node cannot reinitialize yet: {}", refused.getMessage());
                 }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MS);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -66,7 +66,7 @@ final class SupervisedNode implements ClusterNode {
     }
 
     /** Stops the node and wipes its store, keeping only its name and membership. */
-    private boolean empty(long generation) throws IOException, InterruptedException {
+    private boolean wipe(long generation) throws IOException, InterruptedException {
         lock.lock();
         try {
             if (stopped) {
@@ -75,7 +75,7 @@ final class SupervisedNode implements ClusterNode {
             node.stopHere();
             NodeFiles files = new NodeFiles(state);
             Membership old = files.membership().orElse(node.state().membership());
-            files.beginAnew();
+            files.clearInitialized();
             Store.wipe(files.store());
             files.write(after(old, node.self(), generation));
             return true;
@@ -84,11 +84,11 @@ final class SupervisedNode implements ClusterNode {
         }
     }
 
-    private void startAnew() throws IOException {
+    private void restart() throws IOException {
         lock.lock();
         try {
             if (!stopped) {
-                node = LiveNode.start(state, settings, this::beginAnew);
+                node = LiveNode.start(state, settings, this::reinitialize);
             }
         } finally {
             lock.unlock();
@@ -100,7 +100,7 @@ final class SupervisedNode implements ClusterNode {
         List<Member> members = new ArrayList<>();
         for (Member member : old.members()) {
             boolean me = member.name().equals(self);
-            members.add(me ? member.begunWith(generation).as(Member.Kind.LISTENER) : member);
+            members.add(me ? member.withDataGeneration(generation).withKind(Member.Kind.LISTENER) : member);
         }
         return new Membership(old.cluster(), old.id(), generation, members);
     }
@@ -116,8 +116,8 @@ final class SupervisedNode implements ClusterNode {
     }
 
     @Override
-    public CompletableFuture<ClusterState> settled() {
-        return node.settled();
+    public CompletableFuture<ClusterState> currentState() {
+        return node.currentState();
     }
 
     @Override
@@ -136,18 +136,18 @@ final class SupervisedNode implements ClusterNode {
     }
 
     @Override
-    public CompletableFuture<Boolean> idle(Duration limit) {
-        return node.idle(limit);
+    public CompletableFuture<Boolean> awaitIdle(Duration timeout) {
+        return node.awaitIdle(timeout);
     }
 
     @Override
-    public CompletableFuture<AgentRun> debug(AgentCall call) {
+    public CompletableFuture<AgentDebugResult> debug(AgentDebugRequest call) {
         return node.debug(call);
     }
 
     @Override
-    public CompletableFuture<FencingRecord> fence(String target, String action, Duration limit) {
-        return node.fence(target, action, limit);
+    public CompletableFuture<FencingRecord> fence(String target, String action, Duration timeout) {
+        return node.fence(target, action, timeout);
     }
 
     @Override
@@ -156,11 +156,11 @@ final class SupervisedNode implements ClusterNode {
     }
 
     @Override
-    public boolean stop(Duration limit) {
+    public boolean stop(Duration timeout) {
         lock.lock();
         try {
             stopped = true;
-            return node.stop(limit);
+            return node.stop(timeout);
         } finally {
             lock.unlock();
         }

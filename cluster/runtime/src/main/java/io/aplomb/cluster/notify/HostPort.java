@@ -4,8 +4,8 @@ package io.aplomb.cluster.notify;
 record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
-    /** Parses an address. @param usual the port to use if the text has none @throws Courier.UndeliveredException if the port is invalid */
-    static HostPort read(String text, int usual) throws Courier.UndeliveredException {
+    /** Parses an address. @param defaultPort the port to use if the text has none @throws AlertChannel.UndeliveredException if the port is invalid */
+    static HostPort parse(String text, int defaultPort) throws AlertChannel.UndeliveredException {
         int colon = text.lastIndexOf(':');
         int close = text.lastIndexOf(']');
         boolean bracketed = text.startsWith("[") && close > 0;
@@ -14,18 +14,18 @@ record HostPort(String host, int port) {
         String host = withPort ? text.substring(0, colon) : text;
         return new HostPort(
                 bracketed ? text.substring(1, close) : host,
-                withPort ? port(text, text.substring(colon + 1)) : usual);
+                withPort ? port(text, text.substring(colon + 1)) : defaultPort);
     }
 
-    private static int port(String text, String digits) throws Courier.UndeliveredException {
+    private static int port(String text, String digits) throws AlertChannel.UndeliveredException {
         try {
             int port = Integer.parseUnsignedInt(digits);
             if (port >= 1 && port <= MAX_PORT) {
                 return port;
             }
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException invalid) {
             // reported below
         }
-        throw new Courier.UndeliveredException(text + " is not a valid HOST[:PORT]", true);
+        throw new AlertChannel.UndeliveredException(text + " is not a valid HOST[:PORT]", true);
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.cluster.notify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.cluster.alert.Recipient;
-import io.aplomb.cluster.notify.Courier.UndeliveredException;
+import io.aplomb.cluster.notify.AlertChannel.UndeliveredException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Locale;
@@ -48,7 +48,7 @@ record TrapUser(
     /** Epoch for the engine boot count. The seconds since then increase with every start and fit in an int for sixty years. */
     private static final long FIRST_START_S = 1_700_000_000;
 
-    static TrapUser of(Recipient recipient, Sender sender) throws UndeliveredException {
+    static TrapUser of(Recipient recipient, AlertSender sender) throws UndeliveredException {
         byte[] node = sender.node().getBytes(UTF_8);
         byte[] engine = Arrays.copyOf(ENGINE, ENGINE.length + Math.min(node.length, MAX_NAME));
         System.arraycopy(node, 0, engine, ENGINE.length, engine.length - ENGINE.length);
@@ -56,8 +56,8 @@ record TrapUser(
         if (name.isEmpty()) {
             throw new UndeliveredException("version=3 needs a user", true);
         }
-        Optional<String> password = Options.secret(recipient, "auth-password-file");
-        Optional<String> key = Options.secret(recipient, "priv-password-file");
+        Optional<String> password = RecipientOptions.secret(recipient, "auth-password-file");
+        Optional<String> key = RecipientOptions.secret(recipient, "priv-password-file");
         if (key.isPresent() && password.isEmpty()) {
             throw new UndeliveredException("priv-password-file needs auth-password-file", true);
         }
@@ -101,8 +101,8 @@ record TrapUser(
         long startedS =
                 TimeUnit.MILLISECONDS.toSeconds(
                         ManagementFactory.getRuntimeMXBean().getStartTime());
-        int starts = (int) Math.max(1, startedS - FIRST_START_S);
-        USM usm = new USM(protocols, engine, starts);
+        int engineBoots = (int) Math.max(1, startedS - FIRST_START_S);
+        USM usm = new USM(protocols, engine, engineBoots);
         usm.addUser(new UsmUser(name, authentication, password, privacy, key));
         MessageDispatcherImpl dispatcher = new MessageDispatcherImpl();
         dispatcher.addMessageProcessingModel(new MPv3(usm));
@@ -110,7 +110,7 @@ record TrapUser(
     }
 
     ScopedPDU pdu() {
-        return TrapCourier.scoped(engine);
+        return SnmpAlertChannel.scoped(engine);
     }
 
     Target<UdpAddress> target(UdpAddress address) {

@@ -20,8 +20,8 @@ final class TrustFile {
 
     private TrustFile() {}
 
-    /** Returns a context that trusts the PEM certificates in the file named by the option {@code ca-file}. The file is read on every call, because certificates get replaced. @throws Courier.UndeliveredException if the file cannot be read on this node or contains no certificate */
-    static Optional<SSLContext> of(Recipient recipient) throws Courier.UndeliveredException {
+    /** Returns a context that trusts the PEM certificates in the file named by the option {@code ca-file}. The file is read on every call, because certificates get replaced. @throws AlertChannel.UndeliveredException if the file cannot be read on this node or contains no certificate */
+    static Optional<SSLContext> of(Recipient recipient) throws AlertChannel.UndeliveredException {
         Optional<String> file = recipient.option(OPTION);
         if (file.isEmpty()) {
             return Optional.empty();
@@ -29,10 +29,10 @@ final class TrustFile {
         try (InputStream in = Files.newInputStream(Path.of(file.get()))) {
             return Optional.of(context(in));
         } catch (IOException unreadable) {
-            throw new Courier.UndeliveredException(
+            throw new AlertChannel.UndeliveredException(
                     OPTION + ": cannot read " + unreadable.getMessage(), true);
         } catch (GeneralSecurityException unusable) {
-            throw new Courier.UndeliveredException(
+            throw new AlertChannel.UndeliveredException(
                     OPTION + ": " + file.get() + ": " + unusable.getMessage(), true);
         }
     }

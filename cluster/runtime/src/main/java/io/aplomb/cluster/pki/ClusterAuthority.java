@@ -41,7 +41,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                         .addRDN(BCStyle.CN, "Aplomb cluster authority")
                         .build();
         return new ClusterAuthority(
-                new CertificateForm(name, pair.getPublic(), now.plus(AUTHORITY_LIFE))
+                new CertificateTemplate(name, pair.getPublic(), now.plus(AUTHORITY_LIFE))
                         .authority(pair.getPrivate()),
                 pair.getPrivate());
     }
@@ -50,7 +50,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     public X509Certificate issue(
             NodeSubject node, PublicKey key, List<InetAddress> addresses, Instant now)
             throws CertificateException {
-        return new CertificateForm(node.distinguishedName(), key, now.plus(NODE_LIFE))
+        return new CertificateTemplate(node.distinguishedName(), key, now.plus(NODE_LIFE))
                 .node(this, node, addresses);
     }
 
@@ -75,7 +75,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
             String text = Files.readString(file, StandardCharsets.US_ASCII);
             ClusterAuthority found =
                     new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));
-            if (!Keys.belong(found.key, found.certificate.getPublicKey())) {
+            if (!Keys.arePair(found.key, found.certificate.getPublicKey())) {
                 throw new IOException(file + ": the key does not match the certificate");
             }
             return Optional.of(found);
@@ -101,8 +101,8 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     }
 
     /** Decodes the result of {@link #encoded}. */
-    public static ClusterAuthority decoded(byte[] octets) throws GeneralSecurityException {
-        String text = new String(octets, StandardCharsets.US_ASCII);
+    public static ClusterAuthority decoded(byte[] bytes) throws GeneralSecurityException {
+        String text = new String(bytes, StandardCharsets.US_ASCII);
         return new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));
     }
 

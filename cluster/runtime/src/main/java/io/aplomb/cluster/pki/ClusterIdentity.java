@@ -35,7 +35,7 @@ public record ClusterIdentity(
             PrivateKey key, X509Certificate certificate, X509Certificate authority)
             throws GeneralSecurityException {
         certificate.verify(authority.getPublicKey());
-        if (!Keys.belong(key, certificate.getPublicKey())) {
+        if (!Keys.arePair(key, certificate.getPublicKey())) {
             throw new CertificateException("the certificate is for another key");
         }
         return new ClusterIdentity(NodeSubject.of(certificate), key, certificate, authority);
@@ -79,7 +79,7 @@ public record ClusterIdentity(
     }
 
     /** Deletes the identity and the CA from a state directory. */
-    public static void forget(Path state) throws IOException {
+    public static void delete(Path state) throws IOException {
         SecretFile.delete(state.resolve(FILE));
         SecretFile.delete(state.resolve(AUTHORITY_FILE));
         SecretFile.delete(state.resolve("pki/ca-key.pem"));

@@ -82,6 +82,6 @@ public final class ClusterTls {
     /** Returns a trust manager that accepts the certificates of current members, regardless of host name. */
     public static X509ExtendedTrustManager trustManager(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock) {
-        return new MembershipTrust(identity.authority(), members, clock);
+        return new MembershipTrustManager(identity.authority(), members, clock);
     }
 }

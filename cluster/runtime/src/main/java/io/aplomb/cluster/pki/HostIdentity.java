@@ -31,12 +31,12 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
                 String text = Files.readString(file, StandardCharsets.US_ASCII);
                 return new HostIdentity(Pem.privateKey(text), Pem.certificate(text));
             }
-            HostIdentity made = create();
+            HostIdentity created = create();
             SecretFile.write(
                     file,
-                    (Pem.of(made.key) + Pem.of(made.certificate))
+                    (Pem.of(created.key) + Pem.of(created.certificate))
                             .getBytes(StandardCharsets.US_ASCII));
-            return made;
+            return created;
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);
         }
@@ -47,7 +47,7 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
         var name = new X500NameBuilder().addRDN(BCStyle.CN, "Aplomb host").build();
         return new HostIdentity(
                 pair.getPrivate(),
-                new CertificateForm(name, pair.getPublic(), NEVER).selfMade(pair.getPrivate()));
+                new CertificateTemplate(name, pair.getPublic(), NEVER).selfSigned(pair.getPrivate()));
     }
 
     /** Returns the {@link #fingerprint(X509Certificate) fingerprint} of this identity's certificate. */

@@ -31,15 +31,15 @@ public final class Keys {
     }
 
     /** Returns whether a private key and a public key form a pair. */
-    static boolean belong(PrivateKey secret, PublicKey known) throws GeneralSecurityException {
+    static boolean arePair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
         byte[] probe = {1, 2, 3};
         Signature signer = Signature.getInstance(SIGNATURE);
-        signer.initSign(secret);
+        signer.initSign(privateKey);
         signer.update(probe);
         byte[] signature = signer.sign();
         Check.state(signature.length > 0, "an empty signature");
         Signature verifier = Signature.getInstance(SIGNATURE);
-        verifier.initVerify(known);
+        verifier.initVerify(publicKey);
         verifier.update(probe);
         return verifier.verify(signature);
     }

@@ -16,34 +16,34 @@ final class LogCheck {
 
     private LogCheck() {}
 
-    /** Checks the log and removes a torn final write. @param folder the directory of the log files, which must not be in use @throws StoreDamaged if there is any other damage */
-    static List<SegmentFile> checkAndMend(Path folder, StoreIdentity identity) throws IOException {
-        List<SegmentFile> segments = SegmentFile.readAll(folder);
+    /** Checks the log and removes a torn final write. @param directory the directory of the log files, which must not be in use @throws StoreDamagedException if there is any other damage */
+    static List<SegmentFile> checkAndRepair(Path directory, StoreIdentity identity) throws IOException {
+        List<SegmentFile> segments = SegmentFile.readAll(directory);
         for (int i = 0; i < segments.size(); i++) {
             SegmentFile segment = segments.get(i);
             boolean last = i == segments.size() - 1;
             if (segment.damage().isPresent()) {
-                mend(segment, segment.damage().get(), last, identity);
+                repair(segment, segment.damage().get(), last, identity);
             } else if (segment.lastIndex().isPresent()
                     && segment.entries().size()
                             != segment.lastIndex().getAsLong() - segment.firstIndex() + 1) {
-                throw new StoreDamaged(
+                throw new StoreDamagedException(
                         segment.file(), "it contains fewer entries than its name indicates", identity);
             }
             if (!last
                     && segments.get(i + 1).firstIndex()
                             != segment.firstIndex() + segment.entries().size()) {
-                throw new StoreDamaged(segment.file(), "entries are missing after it", identity);
+                throw new StoreDamagedException(segment.file(), "entries are missing after it", identity);
             }
         }
         return segments;
     }
 
-    private static void mend(
+    private static void repair(
             SegmentFile segment, Damage damage, boolean last, StoreIdentity identity)
             throws IOException {
         if (!segment.open() || !last || !damage.torn()) {
-            throw new StoreDamaged(
+            throw new StoreDamagedException(
                     segment.file(),
                     "the log is damaged at byte "
                             + damage.offset()

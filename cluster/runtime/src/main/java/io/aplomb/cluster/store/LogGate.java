@@ -23,9 +23,9 @@ final class LogGate {
         awaitTurn();
         try {
             return write.call().whenComplete((_, _) -> turn.release());
-        } catch (Throwable notBegun) {
+        } catch (Throwable failure) {
             turn.release();
-            throw notBegun;
+            throw failure;
         }
     }
 

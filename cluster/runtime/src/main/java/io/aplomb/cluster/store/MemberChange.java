@@ -15,7 +15,7 @@ import org.apache.ratis.server.RaftServer;
 /** Changes the Raft membership while the store is running, in steps that are each safe (joint consensus; Ongaro and Ousterhout, section 6): <ol> <li>New members become listeners and catch up without a vote. <li>If the leader is to be removed, it transfers leadership first, because it would otherwise keep acting as the leader. <li>New voters replace old ones one at a time, so that new members never form a majority in a single step. <li>The remaining old members are removed. </ol> If the change is interrupted, the membership is that of a completed step, and the same change can be requested again. <p>Blocks. Only one change may run at a time. */
 final class MemberChange {
     private static final long DEADLINE_NS = 90_000_000_000L;
-    private static final long PAUSE_MS = 50;
+    private static final long RETRY_DELAY_MS = 50;
 
     /** A listener that lags by fewer entries counts as caught up. It receives the rest with the next entries. */
     private static final long CAUGHT_UP_LAG = 100;
@@ -34,23 +34,23 @@ final class MemberChange {
         this.division = server.division();
     }
 
-    void become(Members target) throws StoreException, InterruptedException {
+    void changeTo(Members target) throws StoreException, InterruptedException {
         Members now = members();
         refuseDemotion(now, target);
-        List<Member> strangers =
+        List<Member> newMembers =
                 target.all().filter(member -> now.find(member.id()).isEmpty()).toList();
-        if (!strangers.isEmpty()) {
+        if (!newMembers.isEmpty()) {
             set(
                     new Members(
                             now.voters(),
-                            Stream.concat(now.listeners().stream(), strangers.stream()).toList()));
+                            Stream.concat(now.listeners().stream(), newMembers.stream()).toList()));
         }
         for (Member voter : target.voters()) {
             if (!members().votes(voter.id())) {
                 awaitCaughtUp(voter);
             }
         }
-        handOverTo(target);
+        transferIfLeaving(target);
         promote(target);
         set(target);
     }
@@ -105,23 +105,23 @@ final class MemberChange {
     }
 
     private boolean isLeader(Member member) {
-        return RatisNames.peerId(member.id()).equals(division.getInfo().getLeaderId());
+        return RatisConversions.peerId(member.id()).equals(division.getInfo().getLeaderId());
     }
 
-    private void handOverTo(Members target) throws StoreException, InterruptedException {
-        until(
+    private void transferIfLeaving(Members target) throws StoreException, InterruptedException {
+        retryUntil(
                 "transfer leadership",
-                leader -> target.votes(RatisNames.memberId(leader)),
+                leader -> target.votes(RatisConversions.memberId(leader)),
                 leader -> {
-                    MemberId heir = heir(target);
+                    MemberId successor = successor(target);
                     RaftClientReply reply =
-                            server.transfer(leader, RatisNames.peerId(heir), TRANSFER_MS);
+                            server.transfer(leader, RatisConversions.peerId(successor), TRANSFER_MS);
                     return reply.isSuccess() ? "" : String.valueOf(reply.getException());
                 });
     }
 
     /** Returns a current voter that remains in the target membership and may lead. */
-    private MemberId heir(Members target) throws IOException {
+    private MemberId successor(Members target) throws IOException {
         Members now = members();
         return target.voters().stream()
                 .filter(member -> now.votes(member.id()) && !member.isWitness())
@@ -132,21 +132,21 @@ final class MemberChange {
 
     /** Transfers leadership to a voter and returns once it is the leader. */
     void transferTo(MemberId to) throws StoreException, InterruptedException {
-        RaftPeerId heir = RatisNames.peerId(to);
+        RaftPeerId successor = RatisConversions.peerId(to);
         if (!members().votes(to) || members().find(to).filter(Member::isWitness).isPresent()) {
             throw new StoreException.NotCommitted(to + " is not a voter that may lead");
         }
-        until(
+        retryUntil(
                 "transfer leadership to " + to,
-                heir::equals,
+                successor::equals,
                 leader -> {
-                    RaftClientReply reply = server.transfer(leader, heir, TRANSFER_MS);
+                    RaftClientReply reply = server.transfer(leader, successor, TRANSFER_MS);
                     return reply.isSuccess() ? "" : String.valueOf(reply.getException());
                 });
     }
 
     private void set(Members next) throws StoreException, InterruptedException {
-        until(
+        retryUntil(
                 "change the members",
                 leader ->
                         members().equals(next)
@@ -159,14 +159,14 @@ final class MemberChange {
 
     private void awaitCaughtUp(Member member) throws StoreException, InterruptedException {
         String id = member.id().toString();
-        until(
+        retryUntil(
                 "let " + member.name() + " catch up",
                 leader -> {
-                    long agreed = division.getRaftLog().getLastCommittedIndex();
+                    long committed = division.getRaftLog().getLastCommittedIndex();
                     return division.getCommitInfos().stream()
                             .filter(info -> info.getServer().getId().toStringUtf8().equals(id))
                             .mapToLong(CommitInfoProto::getCommitIndex)
-                            .anyMatch(reached -> agreed - reached < CAUGHT_UP_LAG);
+                            .anyMatch(reached -> committed - reached < CAUGHT_UP_LAG);
                 },
                 leader -> "");
     }
@@ -177,9 +177,9 @@ final class MemberChange {
     }
 
     /** Repeats a request to the current leader until the condition holds or the deadline passes. */
-    private void until(String what, Predicate<RaftPeerId> done, Request request)
+    private void retryUntil(String action, Predicate<RaftPeerId> done, Request request)
             throws StoreException, InterruptedException {
-        String last = "there was no leader";
+        String lastError = "there was no leader";
         while (System.nanoTime() < deadlineNs && !closed.getAsBoolean()) {
             RaftPeerId leader = division.getInfo().getLeaderId();
             if (leader != null) {
@@ -187,21 +187,21 @@ final class MemberChange {
                     return;
                 }
                 try {
-                    last = request.send(leader);
+                    lastError = request.send(leader);
                 } catch (IOException | RuntimeException failed) {
-                    last = String.valueOf(failed.getMessage());
+                    lastError = String.valueOf(failed.getMessage());
                 }
                 if (done.test(leader)) {
                     return;
                 }
             }
-            Thread.sleep(PAUSE_MS);
+            Thread.sleep(RETRY_DELAY_MS);
         }
         throw new StoreException.Unknown(
-                "could not " + what + " in time" + (last.isEmpty() ? "" : ": " + last));
+                "could not " + action + " in time" + (lastError.isEmpty() ? "" : ": " + lastError));
     }
 
     private Members members() {
-        return RatisNames.members(division.getRaftConf());
+        return RatisConversions.members(division.getRaftConf());
     }
 }

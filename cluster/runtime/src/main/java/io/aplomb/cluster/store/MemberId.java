@@ -4,10 +4,10 @@ import java.util.regex.Pattern;
 
 /** Identity of a store member. The name is the node's and may be reused by a new machine. The ID belongs to the data on one disk: a node that has lost its data needs a new ID, or it could vote twice. @param name letters, digits, dots, hyphens and underscores @param id the same characters; chosen by the caller and never reused */
 public record MemberId(String name, String id) implements Comparable<MemberId> {
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]{1,120}");
+    private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9._-]{1,120}");
 
     public MemberId {
-        if (!WORD.matcher(name).matches() || !WORD.matcher(id).matches()) {
+        if (!VALID_NAME.matcher(name).matches() || !VALID_NAME.matcher(id).matches()) {
             throw new IllegalArgumentException(
                     "invalid member name or id: " + name + ", " + id);
         }

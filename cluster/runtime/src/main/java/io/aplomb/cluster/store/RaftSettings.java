@@ -115,7 +115,7 @@ final class RaftSettings {
         if (tls != null) {
             GrpcTlsConfig config =
                     GrpcTlsConfig.newBuilder()
-                            .setKeyManager(new NodeKey(tls))
+                            .setKeyManager(new StoreKeyManager(tls))
                             .setTrustManager(tls.trusted())
                             .setMutualTls(true)
                             .setSslProvider(SslProvider.JDK)

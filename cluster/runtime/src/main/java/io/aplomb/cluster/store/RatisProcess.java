@@ -12,7 +12,7 @@ final class RatisProcess {
     private RatisProcess() {}
 
     /** Applies the settings. Call this before using Ratis. Idempotent. */
-    static synchronized void tame() {
+    static synchronized void disableGlobalSideEffects() {
         // ExitUtils installs an uncaught exception handler that exits the process.
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit(); // a port that is in use would also exit the process

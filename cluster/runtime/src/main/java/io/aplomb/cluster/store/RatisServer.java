@@ -44,7 +44,7 @@ final class RatisServer implements Closeable {
     private final RaftServer.Division division;
     private final RaftGroupId group;
     private final RaftPeerId self;
-    private final RaftClientRpc others;
+    private final RaftClientRpc peerClient;
     private final Map<MemberId, InetSocketAddress> routes;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -53,12 +53,12 @@ final class RatisServer implements Closeable {
     private RatisServer(
             RaftServer server,
             RaftGroupId group,
-            RaftClientRpc others,
+            RaftClientRpc peerClient,
             Map<MemberId, InetSocketAddress> routes)
             throws IOException {
         this.server = server;
         this.group = group;
-        this.others = others;
+        this.peerClient = peerClient;
         this.routes = routes;
         this.self = server.getId();
         this.division = server.getDivision(group);
@@ -69,31 +69,31 @@ final class RatisServer implements Closeable {
             StoreSettings settings,
             StoreDirectory directory,
             StoreDirectory.Marker marker,
-            MachineAdapter machine)
+            RatisStateMachine machine)
             throws IOException {
-        RatisProcess.tame();
+        RatisProcess.disableGlobalSideEffects();
         StoreIdentity identity = marker.identity();
         RaftProperties properties =
                 RaftSettings.properties(directory.raft(), settings.bind(), settings.timings());
         Parameters parameters = RaftSettings.parameters(settings);
         // Ratis uses only the addresses of these peers, because the membership is on disk. It
         // keeps the first address that it sees for a peer.
-        List<RaftPeer> first = new ArrayList<>(RatisNames.voters(marker.first()));
-        first.addAll(RatisNames.listeners(marker.first()));
-        RaftGroupId group = RatisNames.groupId(identity);
+        List<RaftPeer> first = new ArrayList<>(RatisConversions.voters(marker.initialMembers()));
+        first.addAll(RatisConversions.listeners(marker.initialMembers()));
+        RaftGroupId group = RatisConversions.groupId(identity);
         RaftServer server =
                 RaftServer.newBuilder()
-                        .setServerId(RatisNames.peerId(identity.self()))
+                        .setServerId(RatisConversions.peerId(identity.self()))
                         .setGroup(RaftGroup.valueOf(group, routed(first, settings.routes())))
                         .setStateMachine(machine)
                         .setProperties(properties)
                         .setParameters(parameters)
                         .setOption(StartupOption.RECOVER)
                         .build();
-        server.getServerRpc().addRaftPeers(RatisNames.routes(settings.routes()));
-        RaftClientRpc others =
+        server.getServerRpc().addRaftPeers(RatisConversions.routes(settings.routes()));
+        RaftClientRpc peerClient =
                 new GrpcFactory(parameters).newRaftClientRpc(ClientId.randomId(), properties);
-        return new RatisServer(server, group, others, settings.routes());
+        return new RatisServer(server, group, peerClient, settings.routes());
     }
 
     /** Starts the server. If this fails, nothing is left running. */
@@ -102,17 +102,17 @@ final class RatisServer implements Closeable {
             server.start();
         } catch (IOException | RuntimeException failed) {
             close();
-            throw told(failed);
+            throw unwrap(failed);
         }
     }
 
     /** Extracts the root cause, which Ratis wraps in exceptions that are of no use to the operator. */
-    private static IOException told(Throwable failed) {
+    private static IOException unwrap(Throwable failed) {
         Throwable at = failed;
-        while (at.getCause() != null && !(at instanceof StoreDamaged)) {
+        while (at.getCause() != null && !(at instanceof StoreDamagedException)) {
             at = at.getCause();
         }
-        return at instanceof StoreDamaged damaged
+        return at instanceof StoreDamagedException damaged
                 ? damaged
                 : new IOException(
                         "cannot start the store of this node: " + at.getMessage(), failed);
@@ -124,7 +124,7 @@ final class RatisServer implements Closeable {
 
     private static List<RaftPeer> routed(
             Collection<RaftPeer> peers, Map<MemberId, InetSocketAddress> routes) {
-        return peers.stream().map(peer -> RatisNames.routed(peer, routes)).toList();
+        return peers.stream().map(peer -> RatisConversions.routed(peer, routes)).toList();
     }
 
     RaftServer.Division division() {
@@ -152,17 +152,17 @@ final class RatisServer implements Closeable {
             if (request.getServerId().equals(self)) {
                 return server.submitClientRequestAsync(request);
             }
-            know(request.getServerId());
-            return others.sendRequestAsyncUnordered(request);
+            registerPeer(request.getServerId());
+            return peerClient.sendRequestAsyncUnordered(request);
         } catch (IOException | RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
         }
     }
 
-    private void know(RaftPeerId id) {
+    private void registerPeer(RaftPeerId id) {
         RaftPeer peer = division.getRaftConf().getPeer(id);
         if (peer != null) {
-            others.addRaftPeers(routed(List.of(peer), routes));
+            peerClient.addRaftPeers(routed(List.of(peer), routes));
         }
     }
 
@@ -178,7 +178,7 @@ final class RatisServer implements Closeable {
                         .build());
     }
 
-    boolean leads() {
+    boolean isLeader() {
         return division.getInfo().isLeader();
     }
 
@@ -188,7 +188,7 @@ final class RatisServer implements Closeable {
         Long last = reconnectedNs.get(to);
         if (last == null || now - last > RECONNECT_PAUSE_NS) {
             reconnectedNs.put(to, now);
-            others.handleException(to, failure, true);
+            peerClient.handleException(to, failure, true);
         }
     }
 
@@ -197,10 +197,10 @@ final class RatisServer implements Closeable {
         SetConfigurationRequest.Arguments arguments =
                 SetConfigurationRequest.Arguments.newBuilder()
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .setServersInCurrentConf(RatisNames.voters(now))
-                        .setListenersInCurrentConf(RatisNames.listeners(now))
-                        .setServersInNewConf(RatisNames.voters(next))
-                        .setListenersInNewConf(RatisNames.listeners(next))
+                        .setServersInCurrentConf(RatisConversions.voters(now))
+                        .setListenersInCurrentConf(RatisConversions.listeners(now))
+                        .setServersInNewConf(RatisConversions.voters(next))
+                        .setListenersInNewConf(RatisConversions.listeners(next))
                         .build();
         SetConfigurationRequest request =
                 new SetConfigurationRequest(
@@ -208,8 +208,8 @@ final class RatisServer implements Closeable {
         if (leader.equals(self)) {
             return server.setConfiguration(request);
         }
-        know(leader);
-        return others.sendRequest(request);
+        registerPeer(leader);
+        return peerClient.sendRequest(request);
     }
 
     /** Requests a leadership transfer from the leader. Blocks until it completes or times out. */
@@ -220,16 +220,16 @@ final class RatisServer implements Closeable {
         if (leader.equals(self)) {
             return server.transferLeadership(request);
         }
-        know(leader);
-        return others.sendRequest(request);
+        registerPeer(leader);
+        return peerClient.sendRequest(request);
     }
 
     /** Returns the groups that another member serves. Blocks. */
     List<RaftGroupId> groupsOf(RaftPeerId peer) throws IOException {
-        know(peer);
+        registerPeer(peer);
         GroupListRequest request =
                 new GroupListRequest(client, peer, group, calls.incrementAndGet());
-        return others.sendRequest(request) instanceof GroupListReply reply
+        return peerClient.sendRequest(request) instanceof GroupListReply reply
                 ? reply.getGroupIds()
                 : List.of();
     }
@@ -263,7 +263,7 @@ final class RatisServer implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         try {
-            others.close();
+            peerClient.close();
         } finally {
             server.close();
         }

@@ -20,32 +20,32 @@ final class Rebuild {
 
     private Rebuild() {}
 
-    private record Found(long term, long index, Path file) {}
+    private record SnapshotFile(long term, long index, Path file) {}
 
     static StoreIdentity nextGeneration(
-            StoreSettings settings, Marker old, ReplicatedMachine machine) throws IOException {
+            StoreSettings settings, Marker old, ReplicatedStateMachine machine) throws IOException {
         StoreDirectory directory = new StoreDirectory(settings.directory());
         StoreIdentity identity = old.identity();
-        Sessions sessions = new Sessions();
+        ClientSessions sessions = new ClientSessions();
         long index = -1;
-        Optional<Found> latest = latestSnapshot(directory.snapshots(identity));
+        Optional<SnapshotFile> latest = latestSnapshot(directory.snapshots(identity));
         if (latest.isPresent()) {
             Snapshot snapshot = decode(latest.get().file(), identity);
             sessions.decode(snapshot.sessions());
             machine.restore(snapshot.machine());
             index = latest.get().index();
         }
-        List<SegmentFile> segments = LogCheck.checkAndMend(directory.log(identity), identity);
-        Applying applying = new Applying(sessions, machine);
+        List<SegmentFile> segments = LogCheck.checkAndRepair(directory.log(identity), identity);
+        EntryApplier applier = new EntryApplier(sessions, machine);
         for (SegmentFile segment : segments) {
             for (LogEntryProto entry : segment.entries()) {
                 if (entry.getIndex() > index) {
                     if (entry.getIndex() != index + 1) {
-                        throw new StoreDamaged(
+                        throw new StoreDamagedException(
                                 segment.file(), "entries are missing before it", identity);
                     }
                     index = entry.getIndex();
-                    apply(applying, entry);
+                    apply(applier, entry);
                 }
             }
         }
@@ -54,7 +54,7 @@ final class Rebuild {
                 new StoreIdentity(
                         identity.clusterId(), next(identity.generation()), identity.self());
         byte[] seed = new Snapshot(sessions.encode(), machine.snapshot()).encode();
-        directory.make(
+        directory.create(
                 new Marker(next, new Members(List.of(settings.self()), List.of())),
                 Optional.of(new Seed(term, Math.max(0, index), seed)));
         LOG.warn(
@@ -70,12 +70,12 @@ final class Rebuild {
         return Math.max(generation + 1, System.currentTimeMillis() / 1000);
     }
 
-    private static void apply(Applying applying, LogEntryProto entry) {
+    private static void apply(EntryApplier applier, LogEntryProto entry) {
         if (entry.hasStateMachineLogEntry()) {
-            applying.apply(
+            applier.apply(
                     entry.getTerm(),
                     entry.getIndex(),
-                    Envelope.decode(
+                    CommandEnvelope.decode(
                             entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()));
         }
     }
@@ -84,19 +84,19 @@ final class Rebuild {
         try {
             return Snapshot.decode(Files.readAllBytes(file));
         } catch (IOException broken) {
-            throw new StoreDamaged(file, String.valueOf(broken.getMessage()), identity);
+            throw new StoreDamagedException(file, String.valueOf(broken.getMessage()), identity);
         }
     }
 
-    private static Optional<Found> latestSnapshot(Path folder) throws IOException {
-        Optional<Found> latest = Optional.empty();
-        try (var files = Files.newDirectoryStream(folder)) {
+    private static Optional<SnapshotFile> latestSnapshot(Path directory) throws IOException {
+        Optional<SnapshotFile> latest = Optional.empty();
+        try (var files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
                 if (name.matches()) {
                     long index = Long.parseLong(name.group(2));
                     if (latest.isEmpty() || latest.get().index() < index) {
-                        latest = Optional.of(new Found(Long.parseLong(name.group(1)), index, file));
+                        latest = Optional.of(new SnapshotFile(Long.parseLong(name.group(1)), index, file));
                     }
                 }
             }

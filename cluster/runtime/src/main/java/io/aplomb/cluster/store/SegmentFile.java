@@ -37,9 +37,9 @@ record SegmentFile(
     record Damage(long offset, boolean torn) {}
 
     /** Reads the segments of a log in index order, ignoring other files in the directory. */
-    static List<SegmentFile> readAll(Path folder) throws IOException {
+    static List<SegmentFile> readAll(Path directory) throws IOException {
         List<SegmentFile> segments = new ArrayList<>();
-        try (var files = Files.newDirectoryStream(folder, "log_*")) {
+        try (var files = Files.newDirectoryStream(directory, "log_*")) {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 Matcher closed = CLOSED.matcher(name);
@@ -63,20 +63,20 @@ record SegmentFile(
 
     private static SegmentFile read(Path file, boolean open, long first, OptionalLong last)
             throws IOException {
-        byte[] octets = Files.readAllBytes(file);
+        byte[] bytes = Files.readAllBytes(file);
         List<LogEntryProto> entries = new ArrayList<>();
-        int headerEnd = Math.min(HEADER.length, octets.length);
-        int same = Arrays.mismatch(HEADER, 0, headerEnd, octets, 0, headerEnd);
-        if (octets.length < HEADER.length || same >= 0) {
-            boolean torn = isZero(octets, same >= 0 ? same : headerEnd);
+        int headerEnd = Math.min(HEADER.length, bytes.length);
+        int same = Arrays.mismatch(HEADER, 0, headerEnd, bytes, 0, headerEnd);
+        if (bytes.length < HEADER.length || same >= 0) {
+            boolean torn = isZero(bytes, same >= 0 ? same : headerEnd);
             return new SegmentFile(
                     file, open, first, last, List.of(), Optional.of(new Damage(0, torn)));
         }
         int at = HEADER.length;
-        while (at < octets.length && octets[at] != 0) {
-            Optional<Frame> frame = frameAt(octets, at, OptionalLong.of(first + entries.size()));
+        while (at < bytes.length && bytes[at] != 0) {
+            Optional<Frame> frame = frameAt(bytes, at, OptionalLong.of(first + entries.size()));
             if (frame.isEmpty()) {
-                boolean torn = isTorn(octets, at) && !hasEntryBehind(octets, at);
+                boolean torn = isTorn(bytes, at) && !hasLaterEntry(bytes, at);
                 Damage damage = new Damage(at, torn);
                 return new SegmentFile(
                         file, open, first, last, List.copyOf(entries), Optional.of(damage));
@@ -85,29 +85,29 @@ record SegmentFile(
             at = frame.get().end();
         }
         Optional<Damage> garbage =
-                isZero(octets, at) ? Optional.empty() : Optional.of(new Damage(at, false));
+                isZero(bytes, at) ? Optional.empty() : Optional.of(new Damage(at, false));
         return new SegmentFile(file, open, first, last, List.copyOf(entries), garbage);
     }
 
     private record Frame(LogEntryProto entry, int end) {}
 
-    private static Optional<Frame> frameAt(byte[] octets, int at, OptionalLong index) {
-        Extent extent = extent(octets, at);
-        if (extent.bodyEnd() + CRC_LENGTH > octets.length) {
+    private static Optional<Frame> frameAt(byte[] bytes, int at, OptionalLong index) {
+        Extent extent = extent(bytes, at);
+        if (extent.bodyEnd() + CRC_LENGTH > bytes.length) {
             return Optional.empty();
         }
         int bodyEnd = (int) extent.bodyEnd();
-        if (ByteBuffer.wrap(octets, bodyEnd, CRC_LENGTH).getInt() != crc(octets, at, bodyEnd)) {
+        if (ByteBuffer.wrap(bytes, bodyEnd, CRC_LENGTH).getInt() != crc(bytes, at, bodyEnd)) {
             return Optional.empty();
         }
         try {
             LogEntryProto entry =
                     LogEntryProto.parseFrom(
-                            ByteBuffer.wrap(octets, extent.body(), bodyEnd - extent.body()));
+                            ByteBuffer.wrap(bytes, extent.body(), bodyEnd - extent.body()));
             return index.isEmpty() || entry.getIndex() == index.getAsLong()
                     ? Optional.of(new Frame(entry, bodyEnd + CRC_LENGTH))
                     : Optional.empty();
-        } catch (InvalidProtocolBufferException noEntry) {
+        } catch (InvalidProtocolBufferException malformed) {
             return Optional.empty();
         }
     }
@@ -115,22 +115,22 @@ record SegmentFile(
     /** Start and declared end of an entry's body. For an invalid length, the end lies beyond any file. */
     private record Extent(int body, long bodyEnd) {}
 
-    private static Extent extent(byte[] octets, int at) {
+    private static Extent extent(byte[] bytes, int at) {
         long length = 0;
-        for (int i = 0; i < 5 && at + i < octets.length; i++) {
-            length |= (long) (octets[at + i] & 0x7f) << (7 * i);
-            if (octets[at + i] >= 0) {
+        for (int i = 0; i < 5 && at + i < bytes.length; i++) {
+            length |= (long) (bytes[at + i] & 0x7f) << (7 * i);
+            if (bytes[at + i] >= 0) {
                 return new Extent(at + i + 1, at + i + 1 + length);
             }
         }
-        return new Extent(octets.length, Integer.MAX_VALUE * 2L);
+        return new Extent(bytes.length, Integer.MAX_VALUE * 2L);
     }
 
     /** Returns whether an entry is a torn write: a prefix followed by the end of the file or by preallocated zeros. A complete entry with a wrong checksum was corrupted later, possibly after it was acknowledged. */
-    private static boolean isTorn(byte[] octets, int at) {
-        Extent extent = extent(octets, at);
-        int end = octets.length;
-        while (end > at && octets[end - 1] == 0) {
+    private static boolean isTorn(byte[] bytes, int at) {
+        Extent extent = extent(bytes, at);
+        int end = bytes.length;
+        while (end > at && bytes[end - 1] == 0) {
             end--;
         }
         if (end <= extent.bodyEnd()) {
@@ -142,33 +142,33 @@ record SegmentFile(
         }
         // Torn within the checksum: the bytes that are present must be correct.
         int bodyEnd = (int) extent.bodyEnd();
-        byte[] right = ByteBuffer.allocate(CRC_LENGTH).putInt(crc(octets, at, bodyEnd)).array();
-        return Arrays.equals(right, 0, (int) written, octets, bodyEnd, end);
+        byte[] expected = ByteBuffer.allocate(CRC_LENGTH).putInt(crc(bytes, at, bodyEnd)).array();
+        return Arrays.equals(expected, 0, (int) written, bytes, bodyEnd, end);
     }
 
     /** Returns whether a valid entry follows anywhere, which a corrupted length field would hide. */
-    private static boolean hasEntryBehind(byte[] octets, int at) {
-        for (int from = at + 1; from < octets.length; from++) {
-            int body = extent(octets, from).body();
-            if (octets[from] != 0
-                    && body < octets.length
-                    && octets[body] == FIRST_TAG
-                    && frameAt(octets, from, OptionalLong.empty()).isPresent()) {
+    private static boolean hasLaterEntry(byte[] bytes, int at) {
+        for (int from = at + 1; from < bytes.length; from++) {
+            int body = extent(bytes, from).body();
+            if (bytes[from] != 0
+                    && body < bytes.length
+                    && bytes[body] == FIRST_TAG
+                    && frameAt(bytes, from, OptionalLong.empty()).isPresent()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static int crc(byte[] octets, int from, int to) {
+    private static int crc(byte[] bytes, int from, int to) {
         CRC32C checksum = new CRC32C();
-        checksum.update(octets, from, to - from);
+        checksum.update(bytes, from, to - from);
         return (int) checksum.getValue();
     }
 
-    private static boolean isZero(byte[] octets, int from) {
-        for (int i = from; i < octets.length; i++) {
-            if (octets[i] != 0) {
+    private static boolean isZero(byte[] bytes, int from) {
+        for (int i = from; i < bytes.length; i++) {
+            if (bytes[i] != 0) {
                 return false;
             }
         }

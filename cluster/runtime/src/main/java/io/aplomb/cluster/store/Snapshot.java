@@ -15,7 +15,7 @@ record Snapshot(byte[] sessions, byte[] machine) {
     byte[] encode() {
         ByteBuffer both =
                 ByteBuffer.allocate(sessions.length + machine.length).put(sessions).put(machine);
-        byte[] deflated = Envelope.deflate(both.array());
+        byte[] deflated = CommandEnvelope.deflate(both.array());
         byte[] out =
                 ByteBuffer.allocate(HEAD_LENGTH + deflated.length)
                         .putInt(MAGIC)
@@ -29,19 +29,19 @@ record Snapshot(byte[] sessions, byte[] machine) {
     }
 
     /** Decodes a snapshot. @throws IOException if the data is damaged */
-    static Snapshot decode(byte[] octets) throws IOException {
+    static Snapshot decode(byte[] encoded) throws IOException {
         try {
-            ByteBuffer in = ByteBuffer.wrap(octets);
+            ByteBuffer in = ByteBuffer.wrap(encoded);
             int magic = in.getInt();
             int crc = in.getInt();
             int sessionsLength = in.getInt();
             int machineLength = in.getInt();
             byte[] deflated = new byte[in.remaining()];
             in.get(deflated);
-            if (magic != MAGIC || crc != crc(octets)) {
+            if (magic != MAGIC || crc != crc(encoded)) {
                 throw new IOException("the snapshot is damaged");
             }
-            byte[] both = Envelope.inflate(deflated, sessionsLength + machineLength);
+            byte[] both = CommandEnvelope.inflate(deflated, sessionsLength + machineLength);
             return new Snapshot(
                     Arrays.copyOf(both, sessionsLength),
                     Arrays.copyOfRange(both, sessionsLength, sessionsLength + machineLength));
@@ -51,9 +51,9 @@ record Snapshot(byte[] sessions, byte[] machine) {
     }
 
     /** Returns the CRC of everything after the checksum field. */
-    private static int crc(byte[] octets) {
+    private static int crc(byte[] encoded) {
         CRC32C checksum = new CRC32C();
-        checksum.update(octets, CRC_AT + Integer.BYTES, octets.length - CRC_AT - Integer.BYTES);
+        checksum.update(encoded, CRC_AT + Integer.BYTES, encoded.length - CRC_AT - Integer.BYTES);
         return (int) checksum.getValue();
     }
 

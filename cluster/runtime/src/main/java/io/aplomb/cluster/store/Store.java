@@ -29,45 +29,45 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's replica of the replicated store. <p>A directory is initialized once: with {@link #found} on the initial voters of a cluster, or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node must start over with a new ID. <p>Thread-safe. Methods do not block unless they say so. Futures complete on virtual threads, so callbacks may block, and they fail only with a {@link StoreException}. */
+/** This node's replica of the replicated store. <p>A directory is initialized once: with {@link #bootstrap} on the initial voters of a cluster, or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node must start over with a new ID. <p>Thread-safe. Methods do not block unless they say so. Futures complete on virtual threads, so callbacks may block, and they fail only with a {@link StoreException}. */
 public final class Store implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
 
     /** Interval between checks for a newer generation. */
-    private static final long LOOK_PAUSE_NS = 2_000_000_000L;
+    private static final long GENERATION_CHECK_NS = 2_000_000_000L;
 
     /** How long to wait for the reason after Ratis has stopped. It shuts down its threads before reporting one. */
-    private static final long END_PAUSE_MS = 5000;
+    private static final long STOP_REASON_TIMEOUT_MS = 5000;
 
     private final StoreSettings settings;
     private final StoreIdentity identity;
-    private final Events events;
+    private final StoreEventDispatcher events;
     private final ScheduledThreadPoolExecutor timer;
     private final RatisServer server;
     private final Submissions submissions;
-    private final Barriers barriers;
-    private final CommitNews news = new CommitNews(this::tellOthers);
+    private final ReadBarriers barriers;
+    private final CommitIndexPropagator commitPropagator = new CommitIndexPropagator(this::propagateCommitIndex);
     private final ReentrantLock changing = new ReentrantLock();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean checkingGeneration = new AtomicBoolean();
     private volatile boolean started;
     private volatile boolean stopped;
 
     private Store(
             StoreSettings settings,
             Marker marker,
-            ReplicatedMachine machine,
+            ReplicatedStateMachine machine,
             StoreListener listener)
             throws IOException {
         this.settings = settings;
         this.identity = marker.identity();
         this.timer = timer(identity.self().name());
-        this.events = new Events(identity.self().name(), listener);
+        this.events = new StoreEventDispatcher(identity.self().name(), listener);
         StoreDirectory directory = new StoreDirectory(settings.directory());
-        this.submissions = new Submissions(new Way(), timer);
-        MachineAdapter adapter = new MachineAdapter(identity, machine, events, new Watch());
+        this.submissions = new Submissions(new LeaderTransport(), timer);
+        RatisStateMachine adapter = new RatisStateMachine(identity, machine, events, new StateMachineWatcher());
         this.barriers =
-                new Barriers(submissions::mark, adapter::applied, settings.timings().deadline());
+                new ReadBarriers(submissions::mark, adapter::applied, settings.timings().deadline());
         try {
             this.server = RatisServer.build(settings, directory, marker, adapter);
             server.start();
@@ -97,17 +97,17 @@ public final class Store implements AutoCloseable {
     }
 
     /** Bootstraps a new cluster on this node. All initial voters must call this with the same members. @throws IOException if the directory is already initialized or the port is in use */
-    public static Store found(
+    public static Store bootstrap(
             StoreSettings settings,
             Members members,
-            ReplicatedMachine machine,
+            ReplicatedStateMachine machine,
             StoreListener listener)
             throws IOException {
         if (!members.votes(settings.self().id())) {
             throw new IllegalArgumentException(
                     settings.self().id() + " is not among the initial voters");
         }
-        begin(settings, new Marker(identity(settings, 1), members));
+        initialize(settings, new Marker(identity(settings, 1), members));
         return open(settings, machine, listener);
     }
 
@@ -115,12 +115,12 @@ public final class Store implements AutoCloseable {
     public static Store join(
             StoreSettings settings,
             long generation,
-            ReplicatedMachine machine,
+            ReplicatedStateMachine machine,
             StoreListener listener)
             throws IOException {
         // As a listener in a group without voters, it waits to be contacted and starts no
         // elections.
-        begin(
+        initialize(
                 settings,
                 new Marker(
                         identity(settings, generation),
@@ -132,7 +132,7 @@ public final class Store implements AutoCloseable {
         return new StoreIdentity(settings.clusterId(), generation, settings.self().id());
     }
 
-    private static void begin(StoreSettings settings, Marker marker) throws IOException {
+    private static void initialize(StoreSettings settings, Marker marker) throws IOException {
         StoreDirectory directory = new StoreDirectory(settings.directory());
         // The store will contain the passwords of fence devices and databases.
         Files.createDirectories(
@@ -144,21 +144,21 @@ public final class Store implements AutoCloseable {
                     settings.directory()
                             + " already holds the data of " + found.get().identity().self());
         }
-        directory.make(marker, Optional.empty());
+        directory.create(marker, Optional.empty());
     }
 
-    /** Opens an initialized store after a clean shutdown or a crash. @throws StoreDamaged if there is damage other than a torn final write @throws IOException if the directory is not initialized, is in use or belongs to another node */
+    /** Opens an initialized store after a clean shutdown or a crash. @throws StoreDamagedException if there is damage other than a torn final write @throws IOException if the directory is not initialized, is in use or belongs to another node */
     public static Store open(
-            StoreSettings settings, ReplicatedMachine machine, StoreListener listener)
+            StoreSettings settings, ReplicatedStateMachine machine, StoreListener listener)
             throws IOException {
         StoreDirectory directory = new StoreDirectory(settings.directory());
-        Marker marker = present(settings, directory);
-        directory.putAwayOthers(marker.identity());
-        LogCheck.checkAndMend(directory.log(marker.identity()), marker.identity());
+        Marker marker = checkedMarker(settings, directory);
+        directory.archiveOtherGroups(marker.identity());
+        LogCheck.checkAndRepair(directory.log(marker.identity()), marker.identity());
         return new Store(settings, marker, machine, listener);
     }
 
-    private static Marker present(StoreSettings settings, StoreDirectory directory)
+    private static Marker checkedMarker(StoreSettings settings, StoreDirectory directory)
             throws IOException {
         Marker marker =
                 directory
@@ -184,11 +184,11 @@ public final class Store implements AutoCloseable {
         return marker;
     }
 
-    /** Starts a new generation with this node as the only voter, after the permanent loss of a majority: its machines are destroyed or have been fenced. The store must be closed, and is opened normally afterwards. The other nodes are then added again, empty and with new IDs. <p>The whole log of this node is kept, including entries not known to be committed, because they may contain an acknowledged change. Terms and indices continue from their current values, so that everything that carries them stays ordered. <p>This method does not verify that the majority is gone. If it is not, the result is two clusters. @param machine the state machine, whose state is replaced @throws StoreDamaged if this node's data is damaged */
-    public static StoreIdentity rebuild(StoreSettings settings, ReplicatedMachine machine)
+    /** Starts a new generation with this node as the only voter, after the permanent loss of a majority: its machines are destroyed or have been fenced. The store must be closed, and is opened normally afterwards. The other nodes are then added again, empty and with new IDs. <p>The whole log of this node is kept, including entries not known to be committed, because they may contain an acknowledged change. Terms and indices continue from their current values, so that everything that carries them stays ordered. <p>This method does not verify that the majority is gone. If it is not, the result is two clusters. @param machine the state machine, whose state is replaced @throws StoreDamagedException if this node's data is damaged */
+    public static StoreIdentity rebuild(StoreSettings settings, ReplicatedStateMachine machine)
             throws IOException {
         return Rebuild.nextGeneration(
-                settings, present(settings, new StoreDirectory(settings.directory())), machine);
+                settings, checkedMarker(settings, new StoreDirectory(settings.directory())), machine);
     }
 
     /** Deletes this node's data, so that it can {@link #join} again with a new ID. The store must be closed. @throws IOException if the data cannot be deleted */
@@ -206,8 +206,8 @@ public final class Store implements AutoCloseable {
     }
 
     /** Commits and applies a command. It is forwarded to the leader, retried if necessary and applied at most once. The reply comes from the leader's state machine; the local one may not have applied the command yet (use {@link #barrier} for that). @param command the command, at most 1 MB after compression */
-    public CompletableFuture<byte[]> submit(byte[] command, Duration within) {
-        return submissions.submit(command, within);
+    public CompletableFuture<byte[]> submit(byte[] command, Duration timeout) {
+        return submissions.submit(command, timeout);
     }
 
     /** Returns a future that completes when the local state machine has applied everything acknowledged to any client before this call. Subsequent reads are linearizable. It fails with {@link StoreException.NoLeader} after up to three times {@link StoreTimings#deadline}. Each barrier costs one log entry. */
@@ -217,7 +217,7 @@ public final class Store implements AutoCloseable {
 
     /** Changes the membership while the store is running. New members are added, catch up and then become voters. A leader that is to be removed first transfers leadership. May be called on any member, and repeated after a failure. Takes as long as the new members need to catch up, at most 90 s. Only one change may run in a cluster at a time; others fail. */
     public CompletableFuture<Void> setMembers(Members target) {
-        return change(change -> change.become(target));
+        return change(change -> change.changeTo(target));
     }
 
     /** Transfers leadership to another voter, which must not be a witness. The future completes once it is the leader. */
@@ -257,17 +257,17 @@ public final class Store implements AutoCloseable {
                 () -> {
                     try {
                         return !stopped && server.startElection();
-                    } catch (IOException notNow) {
-                        LOG.debug("cannot start an election", notNow);
+                    } catch (IOException failure) {
+                        LOG.debug("cannot start an election", failure);
                         return false;
                     }
                 },
                 task -> Thread.ofVirtual().start(task));
     }
 
-    /** Reports the failure detector's verdict that a node has died or stopped responding. If it was the leader, the first surviving voter starts an election immediately, the second after {@link StoreTimings#rank}, and so on, each only if there is no new leader by then. Witnesses come last. Call this on every node. @param name the name of the failed node */
+    /** Reports the failure detector's verdict that a node has died or stopped responding. If it was the leader, the first surviving voter starts an election immediately, the second after {@link StoreTimings#electionStagger}, and so on, each only if there is no new leader by then. Witnesses come last. Call this on every node. @param name the name of the failed node */
     public void onPeerDead(String name) {
-        if (!leads(name)) {
+        if (!isLeader(name)) {
             return;
         }
         List<Member> survivors =
@@ -280,36 +280,36 @@ public final class Store implements AutoCloseable {
             return;
         }
         if (rank == 0) {
-            stand();
+            campaign();
         } else {
             var _ =
                     timer.schedule(
                             () -> {
-                                if (leads(name)) {
-                                    stand();
+                                if (isLeader(name)) {
+                                    campaign();
                                 }
                             },
-                            settings.timings().rank().toMillis() * rank,
+                            settings.timings().electionStagger().toMillis() * rank,
                             TimeUnit.MILLISECONDS);
         }
     }
 
-    private CompletableFuture<?> tellOthers() {
+    private CompletableFuture<?> propagateCommitIndex() {
         return stopped ? CompletableFuture.completedFuture(null) : server.read();
     }
 
-    private void stand() {
+    private void campaign() {
         var _ = startElection();
     }
 
     /** Returns whether the named node is the leader as far as this node knows. */
-    private boolean leads(String name) {
+    private boolean isLeader(String name) {
         return leader().map(MemberId::name).filter(name::equals).isPresent();
     }
 
     private Optional<MemberId> leader() {
         return Optional.ofNullable(server.division().getInfo().getLeaderId())
-                .map(RatisNames::memberId);
+                .map(RatisConversions::memberId);
     }
 
     /** Returns the listen port, which is useful if the settings let the system choose it. */
@@ -319,7 +319,7 @@ public final class Store implements AutoCloseable {
 
     /** Returns the membership as this node knows it. */
     public Members members() {
-        return RatisNames.members(server.division().getRaftConf());
+        return RatisConversions.members(server.division().getRaftConf());
     }
 
     public StoreStatus status() {
@@ -375,22 +375,22 @@ public final class Store implements AutoCloseable {
     }
 
     /** Returns the newest generation of this cluster that any reachable member serves. If it is higher than this node's, this node must be wiped and added again. Blocks for several seconds if members do not respond. */
-    public long youngestGeneration() {
-        long youngest = identity.generation();
+    public long newestGeneration() {
+        long newest = identity.generation();
         for (Member member : members().all().toList()) {
             if (!member.id().equals(identity.self())) {
                 try {
-                    for (RaftGroupId group : server.groupsOf(RatisNames.peerId(member.id()))) {
+                    for (RaftGroupId group : server.groupsOf(RatisConversions.peerId(member.id()))) {
                         OptionalLong generation =
-                                Groups.generation(identity.clusterId(), group.getUuid());
-                        youngest = Math.max(youngest, generation.orElse(0));
+                                RaftGroupIds.generation(identity.clusterId(), group.getUuid());
+                        newest = Math.max(newest, generation.orElse(0));
                     }
                 } catch (IOException | RuntimeException unreached) {
                     LOG.debug("cannot query the generation of {}", member.id(), unreached);
                 }
             }
         }
-        return youngest;
+        return newest;
     }
 
     /** Stops this replica. Pending commands fail. Blocks until all data is on disk. */
@@ -411,7 +411,7 @@ public final class Store implements AutoCloseable {
     }
 
     /** Routes {@link Submissions} to the leader through the current server. */
-    private final class Way implements Submissions.Way {
+    private final class LeaderTransport implements Submissions.Transport {
         @Override
         public Optional<RaftPeerId> leader() {
             return stopped
@@ -432,7 +432,7 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    private final class Watch implements MachineAdapter.Watcher {
+    private final class StateMachineWatcher implements RatisStateMachine.Watcher {
         @Override
         public void leaderChanged() {
             timer.execute(() -> submissions.leaderChanged());
@@ -442,26 +442,26 @@ public final class Store implements AutoCloseable {
         public void applied() {
             // Skip this while the server replays its log at startup, when the server field is not
             // yet usable.
-            if (started && !stopped && server.leads()) {
-                news.committed();
+            if (started && !stopped && server.isLeader()) {
+                commitPropagator.committed();
             }
         }
 
         @Override
         public void withoutLeader() {
-            if (looking.compareAndSet(false, true)) {
-                Thread.ofVirtual().name("store-generation").start(this::lookForYounger);
+            if (checkingGeneration.compareAndSet(false, true)) {
+                Thread.ofVirtual().name("store-generation").start(this::checkForNewerGeneration);
             }
         }
 
-        private void lookForYounger() {
-            long youngest = youngestGeneration();
-            if (youngest > identity.generation()) {
-                events.superseded(youngest);
+        private void checkForNewerGeneration() {
+            long newest = newestGeneration();
+            if (newest > identity.generation()) {
+                events.superseded(newest);
             } else {
                 var _ =
                         timer.schedule(
-                                () -> looking.set(false), LOOK_PAUSE_NS, TimeUnit.NANOSECONDS);
+                                () -> checkingGeneration.set(false), GENERATION_CHECK_NS, TimeUnit.NANOSECONDS);
             }
         }
 
@@ -477,7 +477,7 @@ public final class Store implements AutoCloseable {
     /** Closes the server after the reason for the stop has been reported, so that the other nodes see this one as down. */
     private void shutDown() {
         submissions.close();
-        if (!events.awaitEnd(END_PAUSE_MS)) {
+        if (!events.awaitEnd(STOP_REASON_TIMEOUT_MS)) {
             events.broken("Ratis has shut down; see the log for the reason.");
         }
         try {

@@ -36,14 +36,14 @@ final class StoreDirectory {
     }
 
     /** Content of the identity file. */
-    record Marker(StoreIdentity identity, Members first) {}
+    record Marker(StoreIdentity identity, Members initialMembers) {}
 
     Path raft() {
         return root.resolve("raft");
     }
 
     Path group(StoreIdentity identity) {
-        return raft().resolve(Groups.id(identity.clusterId(), identity.generation()).toString());
+        return raft().resolve(RaftGroupIds.id(identity.clusterId(), identity.generation()).toString());
     }
 
     Path log(StoreIdentity identity) {
@@ -60,17 +60,17 @@ final class StoreDirectory {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties words = new Properties();
+        Properties properties = new Properties();
         try (StringReader in = new StringReader(Files.readString(file))) {
-            words.load(in);
+            properties.load(in);
             StoreIdentity identity =
                     new StoreIdentity(
-                            word(words, "cluster"),
-                            Long.parseLong(word(words, "generation")),
-                            MemberId.parse(word(words, "self")));
-            Members first =
-                    new Members(members(word(words, "voters")), members(word(words, "listeners")));
-            return Optional.of(new Marker(identity, first));
+                            required(properties, "cluster"),
+                            Long.parseLong(required(properties, "generation")),
+                            MemberId.parse(required(properties, "self")));
+            Members initialMembers =
+                    new Members(members(required(properties, "voters")), members(required(properties, "listeners")));
+            return Optional.of(new Marker(identity, initialMembers));
         } catch (IllegalArgumentException broken) {
             throw new IOException(file + " cannot be read: " + broken.getMessage(), broken);
         }
@@ -81,16 +81,16 @@ final class StoreDirectory {
         Properties meta = new Properties();
         try (var in = Files.newBufferedReader(log(identity).resolve(META_FILE))) {
             meta.load(in);
-            return Long.parseLong(word(meta, "term"));
+            return Long.parseLong(required(meta, "term"));
         } catch (IllegalArgumentException broken) {
-            throw new StoreDamaged(log(identity).resolve(META_FILE), "it cannot be read", identity);
+            throw new StoreDamagedException(log(identity).resolve(META_FILE), "it cannot be read", identity);
         }
     }
 
-    /** Verifies that the data for an identity exists. @throws StoreDamaged if it is missing */
+    /** Verifies that the data for an identity exists. @throws StoreDamagedException if it is missing */
     void checkPresent(StoreIdentity identity) throws IOException {
         if (!Files.exists(log(identity).resolve(META_FILE))) {
-            throw new StoreDamaged(group(identity), "the data of this node is missing", identity);
+            throw new StoreDamagedException(group(identity), "the data of this node is missing", identity);
         }
     }
 
@@ -98,37 +98,37 @@ final class StoreDirectory {
     record Seed(long term, long index, byte[] snapshot) {}
 
     /** Creates the directory for a generation and, as the last step, writes the identity file. */
-    void make(Marker marker, Optional<Seed> seed) throws IOException {
+    void create(Marker marker, Optional<Seed> seed) throws IOException {
         StoreIdentity identity = marker.identity();
-        Durable.deleteTree(group(identity)); // left by an interrupted attempt
+        DurableFiles.deleteTree(group(identity)); // left by an interrupted attempt
         Files.createDirectories(log(identity));
         Files.createDirectories(snapshots(identity));
         if (seed.isPresent()) {
             Path file =
                     snapshots(identity)
                             .resolve("snapshot." + seed.get().term() + "_" + seed.get().index());
-            Durable.replace(file, seed.get().snapshot());
+            DurableFiles.replace(file, seed.get().snapshot());
             MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
         }
         String meta = "term=" + seed.map(Seed::term).orElse(0L) + "\nvotedFor=\n";
-        Durable.replace(
+        DurableFiles.replace(
                 log(identity).resolve(META_FILE), meta.getBytes(StandardCharsets.ISO_8859_1));
-        Durable.replace(
+        DurableFiles.replace(
                 log(identity).resolve(MEMBERS_FILE),
-                RatisNames.entry(
+                RatisConversions.entry(
                                 seed.map(Seed::term).orElse(0L),
                                 seed.map(Seed::index).orElse(0L),
-                                marker.first())
+                                marker.initialMembers())
                         .toByteArray());
-        for (Path folder : List.of(snapshots(identity), group(identity), raft(), root)) {
-            Durable.syncFolder(folder);
+        for (Path directory : List.of(snapshots(identity), group(identity), raft(), root)) {
+            DurableFiles.syncDirectory(directory);
         }
-        Durable.replace(root.resolve(IDENTITY), text(marker).getBytes(StandardCharsets.UTF_8));
-        putAwayOthers(identity);
+        DurableFiles.replace(root.resolve(IDENTITY), text(marker).getBytes(StandardCharsets.UTF_8));
+        archiveOtherGroups(identity);
     }
 
     /** Moves the groups of earlier generations out of the way, because Ratis would serve every group that it finds. */
-    void putAwayOthers(StoreIdentity identity) throws IOException {
+    void archiveOtherGroups(StoreIdentity identity) throws IOException {
         List<Path> others = new ArrayList<>();
         try (var groups = Files.newDirectoryStream(raft())) {
             groups.forEach(group -> others.add(group));
@@ -138,7 +138,7 @@ final class StoreDirectory {
             return;
         }
         Path old = root.resolve("old");
-        Durable.deleteTree(old);
+        DurableFiles.deleteTree(old);
         Files.createDirectories(old);
         for (Path other : others) {
             Files.move(other, old.resolve(other.getFileName()));
@@ -148,8 +148,8 @@ final class StoreDirectory {
     /** Deletes the identity and the data, so that the node can be initialized again. */
     void clear() throws IOException {
         Files.deleteIfExists(root.resolve(IDENTITY));
-        Durable.syncFolder(root);
-        Durable.deleteTree(raft());
+        DurableFiles.syncDirectory(root);
+        DurableFiles.deleteTree(raft());
     }
 
     private static String text(Marker marker) {
@@ -166,8 +166,8 @@ final class StoreDirectory {
                         identity.clusterId(),
                         identity.generation(),
                         identity.self(),
-                        text(marker.first().voters()),
-                        text(marker.first().listeners()));
+                        text(marker.initialMembers().voters()),
+                        text(marker.initialMembers().listeners()));
     }
 
     private static String text(List<Member> members) {
@@ -187,10 +187,10 @@ final class StoreDirectory {
 
     private static List<Member> members(String text) {
         List<Member> members = new ArrayList<>();
-        for (String word : text.isBlank() ? new String[0] : text.strip().split(" +")) {
-            String[] parts = word.split("/");
+        for (String value : text.isBlank() ? new String[0] : text.strip().split(" +")) {
+            String[] parts = value.split("/");
             if (parts.length != 4) {
-                throw new IllegalArgumentException("invalid member: " + word);
+                throw new IllegalArgumentException("invalid member: " + value);
             }
             members.add(
                     new Member(
@@ -202,11 +202,11 @@ final class StoreDirectory {
         return members;
     }
 
-    private static String word(Properties words, String key) {
-        String word = words.getProperty(key);
-        if (word == null) {
+    private static String required(Properties properties, String key) {
+        String value = properties.getProperty(key);
+        if (value == null) {
             throw new IllegalArgumentException("missing key " + key);
         }
-        return word;
+        return value;
     }
 }

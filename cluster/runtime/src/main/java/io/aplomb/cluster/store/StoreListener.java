@@ -2,7 +2,7 @@ package io.aplomb.cluster.store;
 
 import java.util.Optional;
 
-/** Listener for store events. <p>One store thread makes all calls, in event order. A call may take a while: up to {@value Events#WAITING_MAX} commands are queued before applying blocks. It must not wait for a future of the same store. Exceptions are logged and otherwise ignored. */
+/** Listener for store events. <p>One store thread makes all calls, in event order. A call may take a while: up to {@value StoreEventDispatcher#MAX_QUEUED} commands are queued before applying blocks. It must not wait for a future of the same store. Exceptions are logged and otherwise ignored. */
 public interface StoreListener {
     /** Called after the local state machine has applied a command. After a restart, commands that the last snapshot does not cover are delivered again, and can be recognized by their index. */
     void applied(long term, long index, byte[] command, byte[] reply);
@@ -11,10 +11,10 @@ public interface StoreListener {
     default void restored(long term, long index) {}
 
     /** Called when this node is the leader, accepts commands and has applied everything committed in earlier terms. It may already have lost the leadership, so every action as leader must carry the term, and receivers that have seen a higher term must reject it. */
-    void leads(long term);
+    void becameLeader(long term);
 
     /** Called when this node is not the leader. @param leader the leader, or empty if this node has stepped down and does not know its successor */
-    void follows(Optional<MemberId> leader, long term);
+    void becameFollower(Optional<MemberId> leader, long term);
 
     /** Called on every node when it learns of a membership change, and at startup. */
     default void membersChanged(Members members) {}
@@ -26,5 +26,5 @@ public interface StoreListener {
     default void superseded(long generation) {}
 
     /** Called when this node's store has stopped because of a full or failed disk, or a bug. No acknowledged data is lost, but the node does not participate until the store is reopened. @param reason a message for the operator, including the remedy */
-    void broken(String reason);
+    void failed(String reason);
 }

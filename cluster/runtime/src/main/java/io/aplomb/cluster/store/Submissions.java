@@ -22,10 +22,10 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
 
-/** Commands in flight to the log. Each is sent to the current leader, and resent if that node fails, does not respond for a second or is replaced. {@link Sessions} ensures that it is applied only once. At its deadline, a command fails with an exception that shows whether it may have been committed. <p>Thread-safe. Futures complete on virtual threads, so callbacks may block. */
+/** Commands in flight to the log. Each is sent to the current leader, and resent if that node fails, does not respond for a second or is replaced. {@link ClientSessions} ensures that it is applied only once. At its deadline, a command fails with an exception that shows whether it may have been committed. <p>Thread-safe. Futures complete on virtual threads, so callbacks may block. */
 final class Submissions {
     /** Transport to the leader. */
-    interface Way {
+    interface Transport {
         Optional<RaftPeerId> leader();
 
         CompletableFuture<RaftClientReply> write(RaftPeerId to, byte[] envelope);
@@ -34,10 +34,10 @@ final class Submissions {
     }
 
     private static final long RETRY_MS = 20;
-    private static final long SILENT_MS = 1000;
-    private static final byte[] NOTHING = {};
+    private static final long ATTEMPT_TIMEOUT_MS = 1000;
+    private static final byte[] EMPTY = {};
 
-    private final Way way;
+    private final Transport transport;
     private final ScheduledExecutorService timer;
     private final Set<Submission> open = ConcurrentHashMap.newKeySet();
     private final TreeSet<Long> unsettled = new TreeSet<>(); // guarded by itself
@@ -45,23 +45,23 @@ final class Submissions {
     private @Nullable CompletableFuture<Long> session; // guarded by this
     private volatile boolean closed;
 
-    Submissions(Way way, ScheduledExecutorService timer) {
-        this.way = way;
+    Submissions(Transport transport, ScheduledExecutorService timer) {
+        this.transport = transport;
         this.timer = timer;
     }
 
     /** Submits a command. The future fails only with a {@link StoreException}. */
-    CompletableFuture<byte[]> submit(byte[] command, Duration within) {
-        long deadlineNs = System.nanoTime() + within.toNanos();
-        return session(within)
-                .thenCompose(id -> begin(new Submission(id, sequence(), command, deadlineNs)));
+    CompletableFuture<byte[]> submit(byte[] command, Duration timeout) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        return session(timeout)
+                .thenCompose(id -> start(new Submission(id, sequence(), command, deadlineNs)));
     }
 
     /** Appends a no-op entry, which follows everything acknowledged before this call, and returns its index. */
-    CompletableFuture<Long> mark(Duration within) {
-        return begin(
+    CompletableFuture<Long> mark(Duration timeout) {
+        return start(
                         new Submission(
-                                Envelope.MARK, 0, NOTHING, System.nanoTime() + within.toNanos()))
+                                CommandEnvelope.MARK, 0, EMPTY, System.nanoTime() + timeout.toNanos()))
                 .thenApply(Submissions::index);
     }
 
@@ -84,20 +84,20 @@ final class Submissions {
     }
 
     /** Returns the session of this process. It is opened with the first command, and reopened if it has expired. */
-    private synchronized CompletableFuture<Long> session(Duration within) {
+    private synchronized CompletableFuture<Long> session(Duration timeout) {
         if (session == null || session.isCompletedExceptionally()) {
-            long deadlineNs = System.nanoTime() + within.toNanos();
+            long deadlineNs = System.nanoTime() + timeout.toNanos();
             // An unused session is harmless, and the command itself has not been sent yet.
             session =
-                    begin(new Submission(Envelope.NEW_SESSION, 0, NOTHING, deadlineNs))
+                    start(new Submission(CommandEnvelope.NEW_SESSION, 0, EMPTY, deadlineNs))
                             .thenApply(Submissions::index)
                             .exceptionallyCompose(
-                                    failure -> CompletableFuture.failedFuture(notBegun(failure)));
+                                    failure -> CompletableFuture.failedFuture(notSent(failure)));
         }
         return session;
     }
 
-    private static StoreException notBegun(Throwable failure) {
+    private static StoreException notSent(Throwable failure) {
         Throwable cause = cause(failure);
         return cause instanceof StoreException.NoLeader none
                 ? none
@@ -113,21 +113,21 @@ final class Submissions {
         }
     }
 
-    private CompletableFuture<byte[]> begin(Submission submission) {
+    private CompletableFuture<byte[]> start(Submission submission) {
         open.add(submission);
         if (submission.envelope().length > RaftSettings.ENTRY_BYTES_MAX - 1024) {
             submission.fail(new StoreException.NotCommitted("the command is too large"));
         } else if (closed) {
             submission.giveUp();
         } else {
-            submission.begin();
+            submission.start();
         }
         return submission.result;
     }
 
     /** Resends the commands that went to another node or are waiting for a leader. */
     void leaderChanged() {
-        Optional<RaftPeerId> leader = way.leader();
+        Optional<RaftPeerId> leader = transport.leader();
         if (leader.isPresent()) {
             open.forEach(submission -> submission.redirect(leader.get()));
         }
@@ -149,13 +149,13 @@ final class Submissions {
 
         // All guarded by this.
         private boolean done;
-        private boolean perhaps; // a leader may have accepted it
-        private boolean met; // there was a leader at some point
+        private boolean maybeAccepted; // a leader may have accepted it
+        private boolean sawLeader; // there was a leader at some point
         private int attempts;
         private @Nullable RaftPeerId at; // the target of the current attempt
-        private String last = "there was no leader";
+        private String lastError = "there was no leader";
         private @Nullable Future<?> deadline;
-        private @Nullable Future<?> silence;
+        private @Nullable Future<?> attemptTimeout;
 
         Submission(long session, long sequence, byte[] command, long deadlineNs) {
             this.session = session;
@@ -165,10 +165,10 @@ final class Submissions {
         }
 
         byte[] envelope() {
-            return new Envelope(session, sequence, settled(), command).encode();
+            return new CommandEnvelope(session, sequence, settled(), command).encode();
         }
 
-        void begin() {
+        void start() {
             synchronized (this) {
                 deadline =
                         timer.schedule(
@@ -178,7 +178,7 @@ final class Submissions {
         }
 
         void attempt() {
-            RaftPeerId leader = way.leader().orElse(null);
+            RaftPeerId leader = transport.leader().orElse(null);
             int attempt;
             synchronized (this) {
                 attempt = attempts + 1;
@@ -186,17 +186,17 @@ final class Submissions {
                     return;
                 }
                 if (leader == null) {
-                    again();
+                    scheduleRetry();
                     return;
                 }
                 at = leader;
-                met = true;
+                sawLeader = true;
                 attempts = attempt;
-                cancel(silence);
-                silence =
+                cancel(attemptTimeout);
+                attemptTimeout =
                         timer.schedule(
                                 () -> abandon(attempt, "no response"),
-                                SILENT_MS,
+                                ATTEMPT_TIMEOUT_MS,
                                 TimeUnit.MILLISECONDS);
             }
             send(leader, attempt);
@@ -204,7 +204,7 @@ final class Submissions {
 
         private void send(RaftPeerId leader, int attempt) {
             var _ =
-                    way.write(leader, envelope())
+                    transport.write(leader, envelope())
                             .whenComplete(
                                     (reply, failure) -> {
                                         if (failure != null) {
@@ -212,8 +212,8 @@ final class Submissions {
                                         } else if (reply.getException() != null) {
                                             failed(attempt, leader, reply.getException());
                                         } else {
-                                            answered(
-                                                    Answer.decode(
+                                            onResult(
+                                                    ApplyResult.decode(
                                                             reply.getMessage()
                                                                     .getContent()
                                                                     .toByteArray()));
@@ -234,13 +234,13 @@ final class Submissions {
             attempt();
         }
 
-        private void abandon(int attempt, String why) {
+        private void abandon(int attempt, String reason) {
             synchronized (this) {
                 if (done || at == null || attempt != attempts) {
                     return;
                 }
-                perhaps = true;
-                last = at + ": " + why;
+                maybeAccepted = true;
+                lastError = at + ": " + reason;
                 at = null;
             }
             attempt();
@@ -253,29 +253,29 @@ final class Submissions {
                 if (done) {
                     return;
                 }
-                perhaps |= !isRefusal(failure);
+                maybeAccepted |= !isRefusal(failure);
                 if (attempt != attempts || at == null) {
                     return; // another attempt is in flight
                 }
-                last = leader + ": " + message(failure);
+                lastError = leader + ": " + message(failure);
                 at = null;
-                again();
+                scheduleRetry();
             }
             if (broken && !isRefusal(failure)) {
-                Thread.ofVirtual().start(() -> way.reconnect(leader, failure));
+                Thread.ofVirtual().start(() -> transport.reconnect(leader, failure));
             }
         }
 
-        private void answered(Answer answer) {
-            switch (answer.kind()) {
-                case DONE -> finish(answer.reply(), null);
+        private void onResult(ApplyResult applyResult) {
+            switch (applyResult.kind()) {
+                case DONE -> finish(applyResult.reply(), null);
                 case SETTLED ->
                         fail(new StoreException.Unknown("the command arrived after it had been abandoned"));
                 case NO_SESSION -> {
                     dropSession(session);
                     boolean mayHaveBeenDone;
                     synchronized (this) {
-                        mayHaveBeenDone = perhaps;
+                        mayHaveBeenDone = maybeAccepted;
                     }
                     if (mayHaveBeenDone) {
                         fail(new StoreException.Unknown("the session had expired"));
@@ -296,7 +296,7 @@ final class Submissions {
                                             finish(reply, failure == null ? null : cause(failure)));
         }
 
-        private void again() {
+        private void scheduleRetry() {
             if (!closed) {
                 var _ = timer.schedule(this::attempt, RETRY_MS, TimeUnit.MILLISECONDS);
             }
@@ -304,23 +304,23 @@ final class Submissions {
 
         /** Fails the command at its deadline or on shutdown. */
         void giveUp() {
-            StoreException why;
+            StoreException reason;
             synchronized (this) {
-                if (perhaps || at != null) {
-                    why = new StoreException.Unknown("no response in time; last attempt: " + last);
-                } else if (met) {
-                    why =
+                if (maybeAccepted || at != null) {
+                    reason = new StoreException.Unknown("no response in time; last attempt: " + lastError);
+                } else if (sawLeader) {
+                    reason =
                             new StoreException.NotCommitted(
-                                    "refused until the deadline; last attempt: " + last);
+                                    "refused until the deadline; last attempt: " + lastError);
                 } else {
-                    why = new StoreException.NoLeader("there was no leader before the deadline");
+                    reason = new StoreException.NoLeader("there was no leader before the deadline");
                 }
             }
-            fail(why);
+            fail(reason);
         }
 
-        void fail(StoreException why) {
-            finish(null, why);
+        void fail(StoreException reason) {
+            finish(null, reason);
         }
 
         private void finish(byte @Nullable [] reply, @Nullable Throwable failure) {
@@ -330,10 +330,10 @@ final class Submissions {
                 }
                 done = true;
                 cancel(deadline);
-                cancel(silence);
+                cancel(attemptTimeout);
             }
             open.remove(this);
-            if (session > Envelope.NEW_SESSION) {
+            if (session > CommandEnvelope.NEW_SESSION) {
                 synchronized (unsettled) {
                     unsettled.remove(sequence);
                 }
@@ -376,11 +376,11 @@ final class Submissions {
             case LeaderSteppingDownException going -> true;
             case ServerNotReadyException starting -> true;
             case GroupMismatchException elsewhere -> true;
-            default -> isUnreached(failure);
+            default -> isConnectFailure(failure);
         };
     }
 
-    private static boolean isUnreached(Throwable failure) {
+    private static boolean isConnectFailure(Throwable failure) {
         for (Throwable at = failure; at != null; at = at.getCause()) {
             if (at instanceof ConnectException) {
                 return true;

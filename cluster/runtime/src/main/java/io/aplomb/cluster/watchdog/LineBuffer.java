@@ -13,8 +13,8 @@ final class LineBuffer {
     private final StringBuilder rest = new StringBuilder();
 
     /** Appends data and returns the lines that it completes, without terminators. @throws IllegalStateException if a line exceeds the limit, which means that the sender is not this program */
-    List<String> add(byte[] octets) {
-        rest.append(new String(octets, StandardCharsets.ISO_8859_1));
+    List<String> add(byte[] bytes) {
+        rest.append(new String(bytes, StandardCharsets.ISO_8859_1));
         List<String> lines = new ArrayList<>();
         int start = 0;
         for (int end = rest.indexOf("\n"); end >= 0; end = rest.indexOf("\n", start)) {

@@ -22,7 +22,7 @@ import java.util.function.IntFunction;
 final class StepRunner implements Closeable {
 
     /** Polling interval for processes that are not our children, whose exit is not signalled. */
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
@@ -35,18 +35,18 @@ final class StepRunner implements Closeable {
     /** Running children by descriptor. Those of aborted runs stay until they have been reaped. */
     private final Map<Integer, Child> children = new LinkedHashMap<>();
 
-    private final Map<Long, Killing> killings = new LinkedHashMap<>();
+    private final Map<Long, PendingKill> pendingKills = new LinkedHashMap<>();
 
     /** Events to return from the next {@link #collect}. */
-    private final List<GuardEvent> known = new ArrayList<>();
+    private final List<WatchdogEvent> pendingEvents = new ArrayList<>();
 
-    private long lookNs = Long.MAX_VALUE;
+    private long nextPollNs = Long.MAX_VALUE;
 
     /** A running program. */
-    private record Child(long run, ProcessDescriptor process, IntFunction<GuardEvent> ended) {}
+    private record Child(long run, ProcessDescriptor process, IntFunction<WatchdogEvent> toEvent) {}
 
     /** A kill step in progress. */
-    private record Killing(Step.Target target, long killFromNs, IntFunction<GuardEvent> ended) {}
+    private record PendingKill(StopStep.Target target, long killFromNs, IntFunction<WatchdogEvent> toEvent) {}
 
     private StepRunner(int nullFd) {
         this.nullFd = nullFd;
@@ -56,69 +56,69 @@ final class StepRunner implements Closeable {
         return new StepRunner(Descriptors.openReadWrite("/dev/null"));
     }
 
-    /** Starts a step. @param run the ID with which it can be aborted @param ended creates the event for the step's exit status */
-    void start(long run, Step step, long nowNs, IntFunction<GuardEvent> ended) {
+    /** Starts a step. @param run the ID with which it can be aborted @param toEvent creates the event for the step's exit status */
+    void start(long run, StopStep step, long nowNs, IntFunction<WatchdogEvent> toEvent) {
         switch (step) {
-            case Step.Command command -> start(run, command, ended);
-            case Step.Kill(Step.Target target, long graceMs, _) -> {
+            case StopStep.Command command -> start(run, command, toEvent);
+            case StopStep.Kill(StopStep.Target target, long graceMs, _) -> {
                 long killFromNs = nowNs + TimeUnit.MILLISECONDS.toNanos(graceMs);
-                killings.put(run, new Killing(target, killFromNs, ended));
+                pendingKills.put(run, new PendingKill(target, killFromNs, toEvent));
                 if (graceMs > 0) {
-                    ask(target);
+                    requestTermination(target);
                 }
-                look(nowNs);
+                pollKills(nowNs);
             }
         }
     }
 
-    private void start(long run, Step.Command command, IntFunction<GuardEvent> ended) {
+    private void start(long run, StopStep.Command command, IntFunction<WatchdogEvent> toEvent) {
         try {
             List<String> variables = new ArrayList<>();
             command.environment()
-                    .forEach((name, value) -> variables.add(octets(name + '=' + value)));
+                    .forEach((name, value) -> variables.add(toByteString(name + '=' + value)));
             int pid =
-                    Processes.spawnAlone(
+                    Processes.spawnIsolated(
                             executable(command),
-                            command.words().stream().map(StepRunner::octets).toList(),
+                            command.arguments().stream().map(StepRunner::toByteString).toList(),
                             variables,
                             nullFd,
                             nullFd);
             ProcessDescriptor process = ProcessDescriptor.open(pid);
-            children.put(process.fd(), new Child(run, process, ended));
+            children.put(process.fd(), new Child(run, process, toEvent));
         } catch (SystemCallException refused) {
-            known.add(ended.apply(GuardReport.NOT_STARTED));
+            pendingEvents.add(toEvent.apply(WatchdogReport.NOT_STARTED));
         }
     }
 
     /** Encodes text as UTF-8 with one character per byte, which is the form that the spawn call expects. */
-    private static String octets(String text) {
+    private static String toByteString(String text) {
         return new String(
                 text.getBytes(java.nio.charset.StandardCharsets.UTF_8),
                 java.nio.charset.StandardCharsets.ISO_8859_1);
     }
 
-    private static String executable(Step.Command command) {
-        String program = command.words().getFirst();
+    private static String executable(StopStep.Command command) {
+        String program = command.arguments().getFirst();
         if (program.indexOf('/') >= 0) {
-            return octets(program);
+            return toByteString(program);
         }
         String path = command.environment().getOrDefault("PATH", DEFAULT_PATH);
-        for (String folder : path.split(":")) {
-            if (Files.isExecutable(Path.of(folder, program))) {
-                return octets(folder + '/' + program);
+        for (String directory : path.split(":")) {
+            if (Files.isExecutable(Path.of(directory, program))) {
+                return toByteString(directory + '/' + program);
             }
         }
-        return octets(program);
+        return toByteString(program);
     }
 
     /** Number of kill passes, because a process may fork while it is being killed. */
-    private static final int ROUNDS = 3;
+    private static final int KILL_PASSES = 3;
 
     /** Sends SIGKILL to the targets immediately. @return false if some processes could not be looked up or signalled */
-    boolean kill(List<Step.Target> targets) {
+    boolean kill(List<StopStep.Target> targets) {
         try {
-            for (int round = 0; round < ROUNDS; round++) {
-                for (int pid : Victims.of(targets)) {
+            for (int round = 0; round < KILL_PASSES; round++) {
+                for (int pid : TargetProcesses.of(targets)) {
                     boolean _ = Processes.signal(pid, SIGKILL);
                 }
             }
@@ -130,14 +130,14 @@ final class StepRunner implements Closeable {
 
     /** Kills the processes that a run started. No event is produced for the run afterwards. */
     void abort(long run) {
-        if (killings.remove(run) != null) {
+        if (pendingKills.remove(run) != null) {
             return;
         }
         for (Map.Entry<Integer, Child> entry : children.entrySet()) {
             Child child = entry.getValue();
             if (child.run == run) {
                 killSession(child.process.pid());
-                entry.setValue(new Child(Held.NO_RUN, child.process, child.ended));
+                entry.setValue(new Child(TrackedResource.NO_RUN, child.process, child.toEvent));
             }
         }
     }
@@ -146,10 +146,10 @@ final class StepRunner implements Closeable {
     private static void killSession(int leader) {
         try {
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElse(0L);
-            for (int pid : Victims.of(new Step.Session(leader, start))) {
+            for (int pid : TargetProcesses.of(new StopStep.Session(leader, start))) {
                 boolean _ = Processes.signal(pid, SIGKILL);
             }
-        } catch (IOException | RuntimeException unseen) {
+        } catch (IOException | RuntimeException failure) {
             killGroup(leader);
         }
     }
@@ -174,58 +174,58 @@ final class StepRunner implements Closeable {
     }
 
     /** Returns when {@link #collect} must be called even if no descriptor is ready. */
-    long lookNs() {
-        return known.isEmpty() ? lookNs : Long.MIN_VALUE;
+    long nextPollNs() {
+        return pendingEvents.isEmpty() ? nextPollNs : Long.MIN_VALUE;
     }
 
     /** Returns the events of the steps that have finished. */
-    List<GuardEvent> collect(List<Integer> ready, long nowNs) throws SystemCallException {
+    List<WatchdogEvent> collect(List<Integer> ready, long nowNs) throws SystemCallException {
         for (int fd : ready) {
             Child child = children.remove(fd);
             if (child != null) {
                 int rc = Processes.awaitStatus(child.process.pid());
                 child.process.close();
-                if (child.run != Held.NO_RUN) {
-                    known.add(child.ended.apply(rc));
+                if (child.run != TrackedResource.NO_RUN) {
+                    pendingEvents.add(child.toEvent.apply(rc));
                 }
             }
         }
-        if (nowNs >= lookNs) {
-            look(nowNs);
+        if (nowNs >= nextPollNs) {
+            pollKills(nowNs);
         }
-        List<GuardEvent> events = List.copyOf(known);
-        known.clear();
+        List<WatchdogEvent> events = List.copyOf(pendingEvents);
+        pendingEvents.clear();
         return events;
     }
 
-    private void look(long nowNs) {
-        for (Iterator<Killing> each = killings.values().iterator(); each.hasNext(); ) {
-            Killing killing = each.next();
+    private void pollKills(long nowNs) {
+        for (Iterator<PendingKill> each = pendingKills.values().iterator(); each.hasNext(); ) {
+            PendingKill pendingKill = each.next();
             try {
-                List<Integer> left = Victims.of(killing.target);
-                if (left.isEmpty()) {
+                List<Integer> remaining = TargetProcesses.of(pendingKill.target);
+                if (remaining.isEmpty()) {
                     each.remove();
-                    known.add(killing.ended.apply(0));
-                } else if (nowNs >= killing.killFromNs) {
-                    for (int pid : left) {
+                    pendingEvents.add(pendingKill.toEvent.apply(0));
+                } else if (nowNs >= pendingKill.killFromNs) {
+                    for (int pid : remaining) {
                         boolean _ = Processes.signal(pid, SIGKILL);
                     }
                 }
-            } catch (IOException | RuntimeException unseen) {
+            } catch (IOException | RuntimeException failure) {
                 each.remove();
-                known.add(killing.ended.apply(FAILED));
+                pendingEvents.add(pendingKill.toEvent.apply(FAILED));
             }
         }
-        lookNs = killings.isEmpty() ? Long.MAX_VALUE : nowNs + LOOK_NS;
+        nextPollNs = pendingKills.isEmpty() ? Long.MAX_VALUE : nowNs + POLL_INTERVAL_NS;
     }
 
     /** Sends SIGTERM, followed by SIGCONT because a stopped process cannot act on it. */
-    private static void ask(Step.Target target) {
+    private static void requestTermination(StopStep.Target target) {
         try {
-            for (int pid : Victims.of(target)) {
+            for (int pid : TargetProcesses.of(target)) {
                 boolean _ = Processes.signal(pid, SIGTERM) && Processes.signal(pid, SIGCONT);
             }
-        } catch (IOException | RuntimeException unseen) {
+        } catch (IOException | RuntimeException failure) {
             // The poll that follows hits the same error and reports it.
             return;
         }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.watchdog.Hold;
+import io.aplomb.cluster.watchdog.LeasedResource;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Datagram;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -30,8 +30,8 @@ class AddressAgentTest {
     private static final int ETHERTYPE_ARP = 0x0806;
 
     @BeforeEach
-    void rights() {
-        RequiredRights.root();
+    void requirePrivileges() {
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
     }
 
@@ -46,13 +46,13 @@ class AddressAgentTest {
         return machine;
     }
 
-    private static AgentAnswer ask(
+    private static AgentResult perform(
             NetworkThread machine, String operation, Map<String, String> parameters)
             throws Exception {
         return machine.run(
                 () -> {
-                    try (NeighbourNews news = new NeighbourNews()) {
-                        return new AddressAgent(news)
+                    try (GratuitousArpSender arpSender = new GratuitousArpSender()) {
+                        return new AddressAgent(arpSender)
                                 .perform(
                                         new AgentCall("vip", NAME, operation, 20_000, parameters),
                                         new Interruption());
@@ -61,24 +61,24 @@ class AddressAgentTest {
     }
 
     @Test
-    void address_comesOnTheInterfaceOfItsNetwork_andGoes() throws Exception {
+    void address_isAddedToTheMatchingInterface_andRemoved() throws Exception {
         try (NetworkThread machine = machine()) {
             Map<String, String> vip = Map.of("ip", "198.51.100.80");
-            assertThat(ask(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
-            assertThat(ask(machine, "start", vip)).isEqualTo(AgentAnswer.of(Ocf.SUCCESS));
+            assertThat(perform(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(perform(machine, "start", vip)).isEqualTo(AgentResult.of(Ocf.SUCCESS));
             assertThat(machine.ip("address show dev right"))
                     .contains("inet 198.51.100.80/25 brd 198.51.100.127 scope global secondary");
-            assertThat(ask(machine, "start", vip).rc()).as("again").isZero();
-            assertThat(ask(machine, "monitor", vip).rc()).isZero();
-            assertThat(ask(machine, "stop", vip).rc()).isZero();
-            assertThat(ask(machine, "stop", vip).rc()).as("again").isZero();
-            assertThat(ask(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(perform(machine, "start", vip).rc()).as("again").isZero();
+            assertThat(perform(machine, "monitor", vip).rc()).isZero();
+            assertThat(perform(machine, "stop", vip).rc()).isZero();
+            assertThat(perform(machine, "stop", vip).rc()).as("again").isZero();
+            assertThat(perform(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
             assertThat(machine.ip("address show")).doesNotContain("198.51.100.80");
         }
     }
 
     @Test
-    void address_asItsParametersSay() throws Exception {
+    void address_honoursItsParameters() throws Exception {
         try (NetworkThread machine = machine()) {
             Map<String, String> vip =
                     Map.of(
@@ -92,18 +92,18 @@ class AddressAgentTest {
                             "web",
                             "broadcast",
                             "203.0.113.250");
-            assertThat(ask(machine, "start", vip)).isEqualTo(AgentAnswer.of(Ocf.SUCCESS));
+            assertThat(perform(machine, "start", vip)).isEqualTo(AgentResult.of(Ocf.SUCCESS));
             assertThat(machine.ip("address show dev left"))
                     .contains("inet 203.0.113.5/24 brd 203.0.113.250 scope global left:web");
             Map<String, String> v6 = Map.of("ip", "2001:db8::80", "preferred_lft", "0");
-            assertThat(ask(machine, "start", v6)).isEqualTo(AgentAnswer.of(Ocf.SUCCESS));
+            assertThat(perform(machine, "start", v6)).isEqualTo(AgentResult.of(Ocf.SUCCESS));
             assertThat(machine.ip("-6 address show dev left"))
                     .containsPattern("inet6 2001:db8::80/64 scope global .*deprecated");
         }
     }
 
     @Test
-    void addressThatCannotBe_isRefusedWithTheReason() throws Exception {
+    void invalidAddress_isRefusedWithTheReason() throws Exception {
         try (NetworkThread machine = machine()) {
             assertRefused(
                     machine,
@@ -148,16 +148,16 @@ class AddressAgentTest {
     private static void assertRefused(
             NetworkThread machine, Map<String, String> parameters, int rc, String reason)
             throws Exception {
-        assertThat(ask(machine, "start", parameters)).isEqualTo(AgentAnswer.of(rc, reason));
+        assertThat(perform(machine, "start", parameters)).isEqualTo(AgentResult.of(rc, reason));
     }
 
     @Test
-    void neighbours_areToldAtOnce() throws Exception {
+    void start_sendsGratuitousArpImmediately() throws Exception {
         try (NetworkThread machine = machine()) {
-            List<String> heard =
+            List<String> received =
                     machine.run(
                             () -> {
-                                try (NeighbourNews news = new NeighbourNews();
+                                try (GratuitousArpSender arpSender = new GratuitousArpSender();
                                         Poller poller = Poller.open();
                                         RawSocket socket =
                                                 RawSocket.open(
@@ -166,7 +166,7 @@ class AddressAgentTest {
                                                         ETHERTYPE_ARP << 8 & 0xff00
                                                                 | ETHERTYPE_ARP >> 8)) {
                                     var _ =
-                                            new AddressAgent(news)
+                                            new AddressAgent(arpSender)
                                                     .perform(
                                                             new AgentCall(
                                                                     "vip",
@@ -184,9 +184,9 @@ class AddressAgentTest {
                                     return frames(poller, socket, 3);
                                 }
                             });
-            assertThat(heard).hasSizeGreaterThanOrEqualTo(3);
+            assertThat(received).hasSizeGreaterThanOrEqualTo(3);
             // Sender and target are both the address, which RFC 5227 calls an announcement.
-            assertThat(heard).allMatch(frame -> frame.contains("c0000250ffffffffffffc0000250"));
+            assertThat(received).allMatch(frame -> frame.contains("c0000250ffffffffffffc0000250"));
         }
     }
 
@@ -202,16 +202,16 @@ class AddressAgentTest {
     }
 
     @Test
-    void guard_takesTheAddressFirst() {
-        try (NeighbourNews news = new NeighbourNews()) {
-            Relief relief =
-                    new AddressAgent(news)
-                            .relief(
+    void emergencyStopPlan_removesTheAddressFirst() {
+        try (GratuitousArpSender arpSender = new GratuitousArpSender()) {
+            EmergencyStopPlan plan =
+                    new AddressAgent(arpSender)
+                            .emergencyStopPlan(
                                     new AgentCall(
                                             "vip", NAME, "start", 1, Map.of("ip", "192.0.2.80")))
                             .orElseThrow();
-            assertThat(relief.removals())
-                    .containsExactly(new Hold.Address(IpAddress.v4(0xc0000250), ""));
+            assertThat(plan.removals())
+                    .containsExactly(new LeasedResource.Address(IpAddress.v4(0xc0000250), ""));
         }
     }
 }

@@ -22,12 +22,12 @@ class AgentLibraryTest {
 
     @TempDir Path home;
 
-    private AgentPlaces places() {
-        AgentPlaces usual = AgentPlaces.of("node", home.resolve("state"));
-        return new AgentPlaces(
+    private AgentPaths paths() {
+        AgentPaths defaults = AgentPaths.of("node", home.resolve("state"));
+        return new AgentPaths(
                 "node",
-                usual.state(),
-                usual.run(),
+                defaults.state(),
+                defaults.run(),
                 home.resolve("ocf"),
                 home.resolve("init.d"),
                 home.resolve("sbin"),
@@ -43,16 +43,16 @@ class AgentLibraryTest {
 
     @Test
     void agents_areListedByTheirFullNames() throws Exception {
-        ExecutorRoom.program(home.resolve("ocf/resource.d/ours/web"), "#!/bin/sh\n");
-        ExecutorRoom.program(home.resolve("ocf/resource.d/ours/.hidden"), "#!/bin/sh\n");
+        ExecutorFixture.program(home.resolve("ocf/resource.d/ours/web"), "#!/bin/sh\n");
+        ExecutorFixture.program(home.resolve("ocf/resource.d/ours/.hidden"), "#!/bin/sh\n");
         Files.writeString(home.resolve("ocf/resource.d/ours/README"), "no program");
-        ExecutorRoom.program(home.resolve("init.d/old"), "#!/bin/sh\n");
-        ExecutorRoom.program(home.resolve("sbin/fence_test"), "#!/bin/sh\n");
-        ExecutorRoom.program(home.resolve("sbin/fence_legacy"), "#!/bin/sh\n");
-        ExecutorRoom.program(
+        ExecutorFixture.program(home.resolve("init.d/old"), "#!/bin/sh\n");
+        ExecutorFixture.program(home.resolve("sbin/fence_test"), "#!/bin/sh\n");
+        ExecutorFixture.program(home.resolve("sbin/fence_legacy"), "#!/bin/sh\n");
+        ExecutorFixture.program(
                 home.resolve("bin/systemctl"),
                 "#!/bin/sh\necho 'nginx.service   enabled enabled'\necho 'a@.service static -'\n");
-        AgentLibrary library = new AgentLibrary(places());
+        AgentLibrary library = new AgentLibrary(paths());
         assertThat(library.providers()).containsExactly("ours");
         assertThat(library.names())
                 .containsExactly(
@@ -71,25 +71,25 @@ class AgentLibraryTest {
     }
 
     @Test
-    void metadata_isAskedForOnce_untilTheAgentChanges() throws Exception {
+    void metadata_isCached_untilTheAgentChanges() throws Exception {
         Path agent = home.resolve("ocf/resource.d/ours/web");
         String text = "#!/bin/sh\necho x >>" + home.resolve("asked") + "\necho '<a n=\"@\"/>'\n";
-        ExecutorRoom.program(agent, text.replace("@", "1"));
-        AgentLibrary library = new AgentLibrary(places());
+        ExecutorFixture.program(agent, text.replace("@", "1"));
+        AgentLibrary library = new AgentLibrary(paths());
         AgentName name = new AgentName("ocf", "ours", "web");
         assertThat(library.metadata(name).xml()).contains("<a n=\"1\"/>\n");
         assertThat(library.metadata(name).xml()).contains("<a n=\"1\"/>\n");
         assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(1);
-        ExecutorRoom.program(agent, text.replace("@", "2"));
+        ExecutorFixture.program(agent, text.replace("@", "2"));
         Files.setLastModifiedTime(agent, FileTime.fromMillis(1_000_000));
         assertThat(library.metadata(name).xml()).contains("<a n=\"2\"/>\n");
     }
 
     @Test
-    void agentWithoutMetadata_saysWhy() throws Exception {
-        ExecutorRoom.program(
+    void agentWithoutMetadata_reportsTheReason() throws Exception {
+        ExecutorFixture.program(
                 home.resolve("ocf/resource.d/ours/bad"), "#!/bin/sh\necho broken >&2\nexit 4\n");
-        AgentLibrary library = new AgentLibrary(places());
+        AgentLibrary library = new AgentLibrary(paths());
         assertThat(library.metadata(new AgentName("ocf", "ours", "bad")).reason())
                 .isEqualTo("the agent exited with code 4: broken");
         assertThat(library.metadata(new AgentName("ocf", "ours", "none")).reason())
@@ -102,7 +102,7 @@ class AgentLibraryTest {
 
     @Test
     void builtInAgents_describeEachOfTheirParameters() throws Exception {
-        AgentLibrary library = new AgentLibrary(places());
+        AgentLibrary library = new AgentLibrary(paths());
         for (String type : BuiltInAgents.NAMES) {
             String xml = library.metadata(new AgentName("aplomb", null, type)).xml().orElseThrow();
             Document document = parsed(xml);
@@ -117,7 +117,7 @@ class AgentLibraryTest {
     void debiansAgents_describeThemselves() throws Exception {
         var _ = RequiredTool.path("ocf-tester");
         var _ = RequiredTool.path("fence_virsh");
-        AgentLibrary library = new AgentLibrary(AgentPlaces.of("node", home.resolve("state")));
+        AgentLibrary library = new AgentLibrary(AgentPaths.of("node", home.resolve("state")));
         assertThat(library.names())
                 .contains("ocf:heartbeat:IPaddr2", "ocf:heartbeat:Dummy", "stonith:fence_virsh");
         for (AgentName name :

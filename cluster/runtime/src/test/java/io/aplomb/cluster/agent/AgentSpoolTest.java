@@ -23,15 +23,15 @@ class AgentSpoolTest {
 
     @TempDir Path home;
     private final FakeServices cluster = new FakeServices();
-    private AgentPlaces places;
+    private AgentPaths paths;
     private AgentSpool spool;
 
     @BeforeEach
     void open() throws IOException {
-        places = AgentPlaces.of("alpha", home.resolve("it's the state"));
+        paths = AgentPaths.of("alpha", home.resolve("it's the state"));
         Path program = home.resolve("aplomb");
-        ExecutorRoom.program(program, "#!/bin/sh\necho \"the program: $*\"\nexit 3\n");
-        spool = AgentSpool.open(places, cluster, program);
+        ExecutorFixture.program(program, "#!/bin/sh\necho \"the program: $*\"\nexit 3\n");
+        spool = AgentSpool.open(paths, cluster, program);
     }
 
     @AfterEach
@@ -39,15 +39,15 @@ class AgentSpoolTest {
         spool.close();
     }
 
-    private record Ran(int rc, String output, String error) {}
+    private record ShellResult(int rc, String output, String error) {}
 
-    private Ran sh(String script) throws Exception {
+    private ShellResult sh(String script) throws Exception {
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", script);
         builder.environment()
                 .putAll(
                         Map.of(
                                 "PATH",
-                                places.tools() + ":" + places.searchPath(),
+                                paths.tools() + ":" + paths.searchPath(),
                                 "OCF_RESOURCE_INSTANCE",
                                 "db"));
         builder.environment().remove("LC_ALL");
@@ -56,24 +56,24 @@ class AgentSpoolTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         String error = new String(process.getErrorStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor(60, SECONDS)).isTrue();
-        return new Ran(process.exitValue(), output, error);
+        return new ShellResult(process.exitValue(), output, error);
     }
 
     @Test
-    void agent_setsItsPromotionScore_andAsksForIt() throws Exception {
+    void agent_setsAndQueriesItsPromotionScore() throws Exception {
         assertThat(sh("crm_attribute -p -v 15 && crm_attribute -p -G"))
-                .isEqualTo(new Ran(0, "scope=status  name=master-db value=15\n", ""));
+                .isEqualTo(new ShellResult(0, "scope=status  name=master-db value=15\n", ""));
         assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/master-db", "15");
         assertThat(sh("crm_node -l").output().lines()).hasSize(2);
         assertThat(leftInSpool()).containsExactly("pid");
     }
 
     @Test
-    void words_comeAsTheyAre() throws Exception {
+    void arguments_arriveUnchanged() throws Exception {
         String odd = "a  b\nç*$HOME'\\n\"";
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        places.tools().resolve("attrd_updater").toString(), "-n", "odd", "-U", odd);
+                        paths.tools().resolve("attrd_updater").toString(), "-n", "odd", "-U", odd);
         assertThat(builder.start().waitFor()).isZero();
         assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/odd", odd);
     }
@@ -82,7 +82,7 @@ class AgentSpoolTest {
     void failure_hasItsExitCodeAndItsMessage() throws Exception {
         assertThat(sh("attrd_updater -n nothing -Q"))
                 .isEqualTo(
-                        new Ran(
+                        new ShellResult(
                                 105,
                                 "",
                                 "attrd_updater: Could not query value of nothing:"
@@ -90,24 +90,24 @@ class AgentSpoolTest {
     }
 
     @Test
-    void otherQuestions_goToTheProgram() throws Exception {
-        assertThat(sh("crm_mon -1")).isEqualTo(new Ran(3, "the program: crm_mon -1\n", ""));
+    void otherRequests_goToTheMainExecutable() throws Exception {
+        assertThat(sh("crm_mon -1")).isEqualTo(new ShellResult(3, "the program: crm_mon -1\n", ""));
         assertThat(sh("crm_resource --list-operations -N 'x y'").output())
                 .isEqualTo("the program: crm_resource --list-operations -N x y\n");
         assertThat(sh("pacemakerd -$").output()).startsWith("Pacemaker 2.");
     }
 
     @Test
-    void nodeThatDoesNotRun_isSaidAtOnce() throws Exception {
+    void stoppedNode_isReportedImmediately() throws Exception {
         spool.close();
-        Ran ran = sh("crm_attribute -p -G");
+        ShellResult ran = sh("crm_attribute -p -G");
         assertThat(ran.rc()).isEqualTo(102);
         assertThat(ran.error()).contains("not running");
     }
 
     @Test
-    void manyAtOnce_areAllAnswered() throws Exception {
-        Ran ran =
+    void concurrentRequests_areAllServed() throws Exception {
+        ShellResult ran =
                 sh(
                         "for i in 1 2 3 4 5 6 7 8 9 10; do"
                                 + " (attrd_updater -n a$i -U $i; attrd_updater -n a$i -Q) & done;"
@@ -121,7 +121,7 @@ class AgentSpoolTest {
     }
 
     @Test
-    void question_thatIsNone_isRefused() {
+    void malformedRequest_isRefused() {
         assertThat(AgentSpool.parse("1\na\n0\n\n.\n".getBytes(UTF_8))).contains(List.of("a", ""));
         for (String wrong :
                 List.of(
@@ -138,7 +138,7 @@ class AgentSpoolTest {
 
     private List<String> leftInSpool() throws IOException {
         List<String> names = new ArrayList<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(places.spool())) {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(paths.spool())) {
             all.forEach(file -> names.add(file.getFileName().toString()));
         }
         return names;

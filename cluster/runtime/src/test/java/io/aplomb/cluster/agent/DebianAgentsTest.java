@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.lab.fixture.NetworkThread;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,14 +30,14 @@ class DebianAgentsTest {
     @Test
     void dummy_keepsItsStateWithTheNode() throws Exception {
         AgentName dummy = new AgentName("ocf", "heartbeat", "Dummy");
-        try (ExecutorRoom room = new ExecutorRoom(home, ROOT)) {
-            assertThat(room.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
-            assertThat(room.run("d", dummy, "start", Map.of()).succeeded()).isTrue();
-            assertThat(room.run("d", dummy, "monitor", Map.of()).rc()).isZero();
+        try (ExecutorFixture fixture = new ExecutorFixture(home, ROOT)) {
+            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(fixture.run("d", dummy, "start", Map.of()).succeeded()).isTrue();
+            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isZero();
             assertThat(Path.of("/run/Dummy-d.state")).doesNotExist();
             assertThat(Path.of("/run/resource-agents/Dummy-d.state")).doesNotExist();
-            assertThat(room.run("d", dummy, "stop", Map.of()).succeeded()).isTrue();
-            assertThat(room.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(fixture.run("d", dummy, "stop", Map.of()).succeeded()).isTrue();
+            assertThat(fixture.run("d", dummy, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
         }
     }
 
@@ -47,23 +47,23 @@ class DebianAgentsTest {
         FakeServices cluster = new FakeServices();
         Map<String, String> parameters =
                 Map.of("crm_feature_set", "3.16.2", "CRM_meta_timeout", "20000");
-        try (ExecutorRoom room = new ExecutorRoom(home, ROOT);
-                AgentSpool _ = AgentSpool.open(room.places(), cluster, Path.of("/bin/false"))) {
-            assertThat(room.run("s", stateful, "start", parameters).succeeded()).isTrue();
+        try (ExecutorFixture fixture = new ExecutorFixture(home, ROOT);
+                AgentSpool _ = AgentSpool.open(fixture.paths(), cluster, Path.of("/bin/false"))) {
+            assertThat(fixture.run("s", stateful, "start", parameters).succeeded()).isTrue();
             assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/master-s", "5");
-            assertThat(room.run("s", stateful, "promote", parameters).succeeded()).isTrue();
+            assertThat(fixture.run("s", stateful, "promote", parameters).succeeded()).isTrue();
             assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/master-s", "10");
-            assertThat(room.run("s", stateful, "monitor", parameters).rc())
+            assertThat(fixture.run("s", stateful, "monitor", parameters).rc())
                     .isEqualTo(Ocf.RUNNING_PROMOTED);
-            assertThat(room.run("s", stateful, "demote", parameters).succeeded()).isTrue();
-            assertThat(room.run("s", stateful, "stop", parameters).succeeded()).isTrue();
+            assertThat(fixture.run("s", stateful, "demote", parameters).succeeded()).isTrue();
+            assertThat(fixture.run("s", stateful, "stop", parameters).succeeded()).isTrue();
             assertThat(cluster.attributes).isEmpty();
         }
     }
 
     @Test
-    void address_comesAndGoesInANetworkOfItsOwn() throws Exception {
-        RequiredRights.root();
+    void address_isAddedAndRemovedInANetworkNamespace() throws Exception {
+        RequiredPrivileges.root();
         AgentName address = new AgentName("ocf", "heartbeat", "IPaddr2");
         Map<String, String> parameters = Map.of("ip", "192.0.2.80", "arp_count", "1");
         try (NetworkThread machine = new NetworkThread()) {
@@ -71,31 +71,31 @@ class DebianAgentsTest {
             machine.ip("link set right up");
             machine.ip("link set left up");
             machine.ip("address add 192.0.2.9/24 dev left");
-            ExecutorRoom room = machine.run(() -> new ExecutorRoom(home, ROOT));
-            try (room) {
-                assertThat(room.run("ip", address, "monitor", parameters).rc())
+            ExecutorFixture fixture = machine.run(() -> new ExecutorFixture(home, ROOT));
+            try (fixture) {
+                assertThat(fixture.run("ip", address, "monitor", parameters).rc())
                         .isEqualTo(Ocf.NOT_RUNNING);
-                OperationResult started = room.run("ip", address, "start", parameters);
+                OperationResult started = fixture.run("ip", address, "start", parameters);
                 assertThat(started.succeeded())
-                        .as("%s %s", started, room.executor().outputs("ip"))
+                        .as("%s %s", started, fixture.executor().outputs("ip"))
                         .isTrue();
                 assertThat(machine.ip("address show dev left")).contains("192.0.2.80/24");
-                assertThat(room.run("ip", address, "monitor", parameters).rc()).isZero();
-                assertThat(room.run("ip", address, "stop", parameters).succeeded()).isTrue();
+                assertThat(fixture.run("ip", address, "monitor", parameters).rc()).isZero();
+                assertThat(fixture.run("ip", address, "stop", parameters).succeeded()).isTrue();
                 assertThat(machine.ip("address show dev left")).doesNotContain("192.0.2.80");
             }
         }
     }
 
     @Test
-    void debug_tellsWhatTheAgentDoes() throws Exception {
-        try (ExecutorRoom room = new ExecutorRoom(home, ROOT)) {
+    void debug_tracesTheAgent() throws Exception {
+        try (ExecutorFixture fixture = new ExecutorFixture(home, ROOT)) {
             AgentName dummy = new AgentName("ocf", "heartbeat", "Dummy");
-            AgentAnswer quiet =
-                    room.executor().debug(dummy, "d", "monitor", Map.of(), false, 20_000);
+            AgentResult quiet =
+                    fixture.executor().debug(dummy, "d", "monitor", Map.of(), false, 20_000);
             assertThat(quiet.rc()).isEqualTo(Ocf.NOT_RUNNING);
-            AgentAnswer traced =
-                    room.executor().debug(dummy, "d", "monitor", Map.of(), true, 20_000);
+            AgentResult traced =
+                    fixture.executor().debug(dummy, "d", "monitor", Map.of(), true, 20_000);
             assertThat(traced.output().error()).contains("dummy_monitor");
             assertThat(traced.output().error().length())
                     .isGreaterThan(quiet.output().error().length());

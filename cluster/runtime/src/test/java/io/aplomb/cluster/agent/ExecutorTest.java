@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
-import io.aplomb.cluster.watchdog.Hold;
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.LeasedResource;
+import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
@@ -34,12 +34,12 @@ class ExecutorTest {
     private static final AgentName DAEMON = new AgentName("ocf", "test", "daemon");
 
     @TempDir Path home;
-    private ExecutorRoom room;
+    private ExecutorFixture fixture;
 
     @BeforeEach
     void open() throws IOException {
         Path agents = home.resolve("ocf/resource.d/test");
-        ExecutorRoom.program(
+        ExecutorFixture.program(
                 agents.resolve("tool"),
                 """
                 #!/bin/sh
@@ -57,7 +57,7 @@ class ExecutorTest {
                   *) exit 3;;
                 esac
                 """);
-        ExecutorRoom.program(
+        ExecutorFixture.program(
                 agents.resolve("daemon"),
                 """
                 #!/bin/sh
@@ -71,34 +71,34 @@ class ExecutorTest {
                     echo 'ocf-exit-reason:daemon died' >&2; exit 1;;
                 esac
                 """);
-        room = new ExecutorRoom(home, home.resolve("ocf"));
+        fixture = new ExecutorFixture(home, home.resolve("ocf"));
     }
 
     @AfterEach
     void close() throws IOException {
-        room.close();
+        fixture.close();
         for (String resource : new String[] {"a", "d"}) {
-            for (int pid : MarkedProcesses.of(room.places(), resource).keySet()) {
+            for (int pid : MarkedProcesses.of(fixture.paths(), resource).keySet()) {
                 boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
             }
         }
     }
 
     @Test
-    void probe_ofWhatTheGuardDoesNotTake_failsAndHoldsNothingUp() throws Exception {
-        room.guardHangs(true);
-        OperationResult found = room.run("a", TOOL, "monitor", Map.of("rc", "0"));
+    void probe_whenWatchdogRegistrationFails_failsWithoutBlockingOthers() throws Exception {
+        fixture.watchdogHangs(true);
+        OperationResult found = fixture.run("a", TOOL, "monitor", Map.of("rc", "0"));
         assertThat(found.succeeded()).isFalse();
         assertThat(found.exitReason()).contains("the watchdog hangs");
 
-        room.guardHangs(false);
-        assertThat(room.run("a", TOOL, "monitor", Map.of("rc", "0")).succeeded()).isTrue();
+        fixture.watchdogHangs(false);
+        assertThat(fixture.run("a", TOOL, "monitor", Map.of("rc", "0")).succeeded()).isTrue();
     }
 
     @Test
     void start_givesTheAgentTheEnvironmentOfOcf() throws Exception {
         OperationResult result =
-                room.run(
+                fixture.run(
                         "a:1",
                         TOOL,
                         "start",
@@ -108,7 +108,7 @@ class ExecutorTest {
                                 "OCF_CHECK_LEVEL", "10",
                                 "crm_feature_set", "3.16.2"));
         assertThat(result.succeeded()).isTrue();
-        PastRun run = room.executor().outputs("a:1").getFirst();
+        PastRun run = fixture.executor().outputs("a:1").getFirst();
         assertThat(run.output().lines())
                 .contains(
                         "OCF_ROOT=" + home.resolve("ocf"),
@@ -122,21 +122,21 @@ class ExecutorTest {
                         "OCF_RESKEY_CRM_meta_on_fail=restart",
                         "OCF_CHECK_LEVEL=10",
                         "OCF_RESKEY_crm_feature_set=3.16.2",
-                        "HA_RSCTMP=" + room.places().temporary());
-        assertThat(run.output()).contains("PATH=" + room.places().tools() + ":");
+                        "HA_RSCTMP=" + fixture.paths().temporary());
+        assertThat(run.output()).contains("PATH=" + fixture.paths().tools() + ":");
         assertThat(run.error()).isEqualTo("started\n");
     }
 
     @Test
     void exitReason_isTheLastThatTheAgentGave() throws Exception {
-        OperationResult result = room.run("a", TOOL, "monitor", Map.of("rc", "1"));
+        OperationResult result = fixture.run("a", TOOL, "monitor", Map.of("rc", "1"));
         assertThat(result.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(result.status()).isEqualTo(Status.DONE);
         assertThat(result.exitReason()).isEqualTo("the disk is on fire");
     }
 
     @Test
-    void agentThatIsNotThere_isNotInstalled() throws Exception {
+    void missingAgent_isNotInstalled() throws Exception {
         for (AgentName name :
                 new AgentName[] {
                     new AgentName("ocf", "test", "nothing"),
@@ -145,105 +145,105 @@ class ExecutorTest {
                     new AgentName("aplomb", null, "Nothing"),
                     new AgentName("upstart", null, "x")
                 }) {
-            OperationResult result = room.run("a", name, "monitor", Map.of());
+            OperationResult result = fixture.run("a", name, "monitor", Map.of());
             assertThat(result.rc()).as(name.toString()).isEqualTo(Ocf.NOT_INSTALLED);
             assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
         }
-        assertThat(room.held()).isEmpty();
+        assertThat(fixture.held()).isEmpty();
     }
 
     @Test
-    void agentThatHangs_isKilledWithAllItStarted_afterItsTimeout() throws Exception {
-        room.order("a", TOOL, "hang", 0, 300, Map.of());
-        OperationResult result = room.next();
+    void hungAgent_isKilledWithItsDescendants_afterItsTimeout() throws Exception {
+        fixture.submit("a", TOOL, "hang", 0, 300, Map.of());
+        OperationResult result = fixture.next();
         assertThat(result.status()).isEqualTo(Status.TIMEOUT);
         assertThat(result.exitReason()).isEqualTo("Resource agent did not complete within 300ms");
         assertThat(result.executedMs()).isGreaterThanOrEqualTo(300 + OperationSchedule.GRACE_MS);
         // A killed process takes a moment to exit.
-        for (int pid : MarkedProcesses.of(room.places(), "a").keySet()) {
+        for (int pid : MarkedProcesses.of(fixture.paths(), "a").keySet()) {
             Optional<ProcessHandle> dying = ProcessHandle.of(pid);
             if (dying.isPresent()) {
                 var _ = dying.get().onExit().get(60, SECONDS);
             }
         }
-        assertThat(MarkedProcesses.of(room.places(), "a")).isEmpty();
+        assertThat(MarkedProcesses.of(fixture.paths(), "a")).isEmpty();
     }
 
     @Test
-    void agentThatLeavesAProcessWithItsOutput_isOverAllTheSame() throws Exception {
-        assertThat(room.run("a", TOOL, "leave", Map.of()).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(room.places(), "a")).hasSize(1);
+    void agentWhoseChildKeepsItsOutputOpen_stillFinishes() throws Exception {
+        assertThat(fixture.run("a", TOOL, "leave", Map.of()).succeeded()).isTrue();
+        assertThat(MarkedProcesses.of(fixture.paths(), "a")).hasSize(1);
     }
 
     @Test
-    void agentThatPrintsMuch_isKeptTheEndOf() throws Exception {
-        assertThat(room.run("a", TOOL, "chatter", Map.of()).succeeded()).isTrue();
-        PastRun run = room.executor().outputs("a").getFirst();
+    void longOutput_isTruncatedToItsTail() throws Exception {
+        assertThat(fixture.run("a", TOOL, "chatter", Map.of()).succeeded()).isTrue();
+        PastRun run = fixture.executor().outputs("a").getFirst();
         assertThat(run.output()).endsWith("line 19999 of much\n").hasSizeLessThan(10_000);
     }
 
     @Test
-    void hold_isThereBeforeTheStart_andGoneAfterTheStop() throws Exception {
-        assertThat(room.run("a", TOOL, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
-        assertThat(room.held()).isEmpty();
-        room.run("a", TOOL, "start", Map.of("ip", "x"));
-        room.run("b", TOOL, "start", Map.of());
-        Hold hold = room.hold("a");
-        Step.Command stop = (Step.Command) hold.stop().getFirst();
-        assertThat(stop.words())
+    void resource_isRegisteredBeforeTheStart_andReleasedAfterTheStop() throws Exception {
+        assertThat(fixture.run("a", TOOL, "monitor", Map.of()).rc()).isEqualTo(Ocf.NOT_RUNNING);
+        assertThat(fixture.held()).isEmpty();
+        fixture.run("a", TOOL, "start", Map.of("ip", "x"));
+        fixture.run("b", TOOL, "start", Map.of());
+        LeasedResource hold = fixture.hold("a");
+        StopStep.Command stop = (StopStep.Command) hold.stop().getFirst();
+        assertThat(stop.arguments())
                 .containsExactly(home.resolve("ocf/resource.d/test/tool").toString(), "stop");
         assertThat(stop.environment())
                 .containsEntry("OCF_RESKEY_ip", "x")
                 .containsEntry("OCF_RESOURCE_INSTANCE", "a");
         assertThat(hold.demote()).isEmpty();
-        assertThat(room.hold("b").needs()).containsExactly("a");
-        room.run("a", TOOL, "monitor", Map.of("rc", "8"));
-        assertThat(room.hold("a").demote()).hasSize(1);
-        room.run("a", TOOL, "stop", Map.of());
-        assertThat(room.released().poll(60, SECONDS)).isEqualTo("a");
-        assertThat(room.executor().held()).containsExactly("b");
-        assertThat(room.hold("b").needs()).isEmpty();
+        assertThat(fixture.hold("b").dependencies()).containsExactly("a");
+        fixture.run("a", TOOL, "monitor", Map.of("rc", "8"));
+        assertThat(fixture.hold("a").demote()).hasSize(1);
+        fixture.run("a", TOOL, "stop", Map.of());
+        assertThat(fixture.released().poll(60, SECONDS)).isEqualTo("a");
+        assertThat(fixture.executor().held()).containsExactly("b");
+        assertThat(fixture.hold("b").dependencies()).isEmpty();
     }
 
     @Test
     void stopAll_stopsWhatIsHeld_andEndsMonitors() throws Exception {
-        room.run("a", TOOL, "start", Map.of());
-        room.run("b", TOOL, "start", Map.of());
-        room.order("a", TOOL, "monitor", 10_000, 5_000, Map.of("rc", "0"));
-        assertThat(room.next().rc()).isZero();
-        assertThat(room.executor().recurring()).hasSize(1);
-        assertThat(room.executor().stopAll()).isEmpty();
-        assertThat(room.next().status()).isEqualTo(Status.CANCELLED);
-        assertThat(room.executor().recurring()).isEmpty();
-        assertThat(room.released()).containsExactly("b", "a");
+        fixture.run("a", TOOL, "start", Map.of());
+        fixture.run("b", TOOL, "start", Map.of());
+        fixture.submit("a", TOOL, "monitor", 10_000, 5_000, Map.of("rc", "0"));
+        assertThat(fixture.next().rc()).isZero();
+        assertThat(fixture.executor().recurring()).hasSize(1);
+        assertThat(fixture.executor().stopAll()).isEmpty();
+        assertThat(fixture.next().status()).isEqualTo(Status.CANCELLED);
+        assertThat(fixture.executor().recurring()).isEmpty();
+        assertThat(fixture.released()).containsExactly("b", "a");
     }
 
     @Test
     void daemonThatDies_isNoticedWithoutWaitingForTheInterval() throws Exception {
-        assertThat(room.run("d", DAEMON, "start", Map.of()).succeeded()).isTrue();
-        room.order("d", DAEMON, "monitor", 3_600_000, 20_000, Map.of());
-        assertThat(room.next().rc()).isZero();
+        assertThat(fixture.run("d", DAEMON, "start", Map.of()).succeeded()).isTrue();
+        fixture.submit("d", DAEMON, "monitor", 3_600_000, 20_000, Map.of());
+        assertThat(fixture.next().rc()).isZero();
         int pid =
                 Integer.parseInt(
-                        Files.readString(room.places().temporary().resolve("daemon.pid")).strip());
+                        Files.readString(fixture.paths().temporary().resolve("daemon.pid")).strip());
         assertThat(ProcessTable.find(pid)).isPresent();
-        assertThat(room.followed()).isEqualTo(Map.entry("d", Set.of(pid)));
+        assertThat(fixture.watched()).isEqualTo(Map.entry("d", Set.of(pid)));
         assertThat(Processes.signal(pid, ChildProcess.SIGKILL)).isTrue();
-        OperationResult failed = room.next();
+        OperationResult failed = fixture.next();
         assertThat(failed.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(failed.exitReason()).isEqualTo("daemon died");
     }
 
     @Test
     void manyRuns_leaveNoDescriptorAndNoZombie() throws Exception {
-        room.run("a", TOOL, "stop", Map.of());
+        fixture.run("a", TOOL, "stop", Map.of());
         long before = descriptors();
         Set<ProcessStatus> dead = zombies();
         for (int i = 0; i < 100; i++) {
-            room.order("r" + i % 10, TOOL, "stop", 0, 20_000, Map.of());
+            fixture.submit("r" + i % 10, TOOL, "stop", 0, 20_000, Map.of());
         }
         for (int i = 0; i < 100; i++) {
-            assertThat(room.next().succeeded()).isTrue();
+            assertThat(fixture.next().succeeded()).isTrue();
         }
         assertThat(descriptors()).isLessThanOrEqualTo(before + 4);
         assertThat(dead).containsAll(zombies());
@@ -254,7 +254,7 @@ class ExecutorTest {
         Set<ProcessStatus> dead = new HashSet<>();
         for (int pid : ProcessTable.pids()) {
             ProcessTable.status(pid)
-                    .filter(one -> one.parent() == ProcessHandle.current().pid() && !one.runs())
+                    .filter(one -> one.parent() == ProcessHandle.current().pid() && !one.isRunning())
                     .ifPresent(dead::add);
         }
         return dead;

@@ -32,9 +32,9 @@ final class FakeServices implements AgentServices {
     }
 
     @Override
-    public Optional<String> attribute(String node, String name, Store store) throws Refused {
+    public Optional<String> attribute(String node, String name, Store store) throws RequestFailedException {
         if (refuses) {
-            throw new Refused("no quorum");
+            throw new RequestFailedException("no quorum");
         }
         return Optional.ofNullable(attributes.get(key(node, name, store)));
     }
@@ -68,9 +68,9 @@ final class FakeServices implements AgentServices {
     }
 
     @Override
-    public List<Place> places(String resource) {
+    public List<Location> locations(String resource) {
         return resource.equals("db")
-                ? List.of(new Place("alpha", true), new Place("beta", false))
+                ? List.of(new Location("alpha", true), new Location("beta", false))
                 : List.of();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,54 +23,54 @@ class FilesystemAgentTest {
     private static final AgentName NAME = new AgentName("aplomb", null, "Filesystem");
 
     @TempDir Path home;
-    private ExecutorRoom room;
-    private Path where;
+    private ExecutorFixture fixture;
+    private Path mountPoint;
     private final Map<String, String> parameters = new HashMap<>();
 
     @BeforeEach
     void open() throws IOException {
-        RequiredRights.root();
-        room = new ExecutorRoom(home, home.resolve("ocf"));
-        where = home.resolve("mnt");
+        RequiredPrivileges.root();
+        fixture = new ExecutorFixture(home, home.resolve("ocf"));
+        mountPoint = home.resolve("mnt");
         parameters.putAll(
                 Map.of(
                         "device", "aplomb-test",
-                        "directory", where.toString(),
+                        "directory", mountPoint.toString(),
                         "fstype", "tmpfs",
                         "options", "size=1m,mode=755"));
     }
 
     @AfterEach
     void close() throws Exception {
-        if (where != null) {
+        if (mountPoint != null) {
             var _ = run("stop");
-            room.close();
+            fixture.close();
         }
     }
 
     private OperationResult run(String operation) throws InterruptedException {
-        return room.run("fs", NAME, operation, parameters);
+        return fixture.run("fs", NAME, operation, parameters);
     }
 
     @Test
-    void fileSystem_comesAndGoes() throws Exception {
+    void fileSystem_isMountedAndUnmounted() throws Exception {
         assertThat(run("monitor").rc()).isEqualTo(Ocf.NOT_RUNNING);
         assertThat(run("start").succeeded()).isTrue();
-        assertThat(Mounts.read().at(where).orElseThrow().type()).isEqualTo("tmpfs");
+        assertThat(Mounts.read().at(mountPoint).orElseThrow().type()).isEqualTo("tmpfs");
         assertThat(run("start").succeeded()).as("again").isTrue();
         parameters.put("OCF_CHECK_LEVEL", "20");
         assertThat(run("monitor").rc()).isZero();
-        assertThat(where.resolve(".aplomb-fs")).exists();
+        assertThat(mountPoint.resolve(".aplomb-fs")).exists();
         assertThat(run("stop").succeeded()).isTrue();
-        assertThat(Mounts.read().at(where)).isEmpty();
+        assertThat(Mounts.read().at(mountPoint)).isEmpty();
         assertThat(run("monitor").rc()).isEqualTo(Ocf.NOT_RUNNING);
         assertThat(run("stop").succeeded()).as("again").isTrue();
     }
 
     @Test
-    void stop_endsWhoUsesIt_andUnmountsWhatIsMountedInIt() throws Exception {
+    void stop_killsItsUsers_andUnmountsNestedMounts() throws Exception {
         assertThat(run("start").succeeded()).isTrue();
-        Path inner = where.resolve("inner dir");
+        Path inner = mountPoint.resolve("inner dir");
         Files.createDirectories(inner);
         Process mount =
                 new ProcessBuilder("mount", "-t", "tmpfs", "aplomb-inner", inner.toString())
@@ -79,13 +79,13 @@ class FilesystemAgentTest {
         Process user = new ProcessBuilder("sleep", "1000").directory(inner.toFile()).start();
         assertThat(run("stop").succeeded()).isTrue();
         assertThat(user.waitFor()).as("ended by SIGTERM").isEqualTo(128 + 15);
-        assertThat(Mounts.read().under(where)).isEmpty();
+        assertThat(Mounts.read().under(mountPoint)).isEmpty();
     }
 
     @Test
-    void stop_thatMayEndNobody_saysWhoUsesIt() throws Exception {
+    void stop_withoutForceUnmount_reportsItsUsers() throws Exception {
         assertThat(run("start").succeeded()).isTrue();
-        Process user = new ProcessBuilder("sleep", "1000").directory(where.toFile()).start();
+        Process user = new ProcessBuilder("sleep", "1000").directory(mountPoint.toFile()).start();
         parameters.put("force_unmount", "false");
         OperationResult refused = run("stop");
         assertThat(refused.rc()).isEqualTo(Ocf.GENERIC_ERROR);
@@ -96,7 +96,7 @@ class FilesystemAgentTest {
     }
 
     @Test
-    void deviceThatIsNotThere_isNotInstalled() throws Exception {
+    void missingDevice_isNotInstalled() throws Exception {
         parameters.put("device", "/dev/no-such-device");
         parameters.put("fstype", "ext4");
         OperationResult result = run("start");

@@ -3,7 +3,7 @@ package io.aplomb.cluster.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.controller.OperationOrder;
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import java.util.ArrayList;
@@ -23,17 +23,17 @@ class OperationScheduleTest {
     private long nowMs = 1_000_000;
     private OperationSchedule schedule = new OperationSchedule(_ -> 0, 4, 1);
 
-    private Moment now() {
-        return new Moment(nowMs, nowMs / 1000);
+    private ClockReading now() {
+        return new ClockReading(nowMs, nowMs / 1000);
     }
 
-    private static OperationOrder order(String resource, String operation, long intervalMs) {
-        return order(resource, operation, intervalMs, 0);
+    private static OperationRequest request(String resource, String operation, long intervalMs) {
+        return request(resource, operation, intervalMs, 0);
     }
 
-    private static OperationOrder order(
+    private static OperationRequest request(
             String resource, String operation, long intervalMs, long delayMs) {
-        return new OperationOrder(
+        return new OperationRequest(
                 1,
                 1,
                 1,
@@ -49,28 +49,28 @@ class OperationScheduleTest {
     }
 
     private void submit(String resource, String operation, long intervalMs) {
-        effects.addAll(schedule.submit(order(resource, operation, intervalMs), now()));
+        effects.addAll(schedule.submit(request(resource, operation, intervalMs), now()));
     }
 
-    private void pass(long ms) {
+    private void advance(long ms) {
         nowMs += ms;
         effects.addAll(schedule.advance(now()));
     }
 
-    private void finish(String key, AgentAnswer answer) {
-        long run = begun(key);
-        effects.addAll(schedule.finished(run, answer, now()));
+    private void finish(String key, AgentResult agentResult) {
+        long run = started(key);
+        effects.addAll(schedule.finished(run, agentResult, now()));
     }
 
     private void finish(String key) {
-        finish(key, AgentAnswer.of(Ocf.SUCCESS));
+        finish(key, AgentResult.of(Ocf.SUCCESS));
     }
 
     /** Removes and returns the effect that starts the operation. */
-    private long begun(String key) {
+    private long started(String key) {
         for (ScheduleEffect effect : List.copyOf(effects)) {
-            if (effect instanceof ScheduleEffect.Begin(long run, OperationOrder order)
-                    && order.key().equals(key)) {
+            if (effect instanceof ScheduleEffect.Start(long run, OperationRequest request)
+                    && request.key().equals(key)) {
                 effects.remove(effect);
                 return run;
             }
@@ -78,10 +78,10 @@ class OperationScheduleTest {
         throw new AssertionError(key + " has not begun: " + effects);
     }
 
-    private List<String> begun() {
+    private List<String> started() {
         return effects.stream()
-                .filter(ScheduleEffect.Begin.class::isInstance)
-                .map(effect -> ((ScheduleEffect.Begin) effect).order().key())
+                .filter(ScheduleEffect.Start.class::isInstance)
+                .map(effect -> ((ScheduleEffect.Start) effect).request().key())
                 .toList();
     }
 
@@ -105,10 +105,10 @@ class OperationScheduleTest {
         submit("a", "start", 0);
         submit("a", "promote", 0);
         submit("b", "start", 0);
-        assertThat(begun()).containsExactly("a_start_0", "b_start_0");
+        assertThat(started()).containsExactly("a_start_0", "b_start_0");
         nowMs += 70;
         finish("a_start_0");
-        assertThat(begun()).containsExactly("b_start_0", "a_promote_0");
+        assertThat(started()).containsExactly("b_start_0", "a_promote_0");
         assertThat(reported().callId()).isEqualTo(1);
         nowMs += 30;
         finish("a_promote_0");
@@ -119,22 +119,22 @@ class OperationScheduleTest {
     }
 
     @Test
-    void limit_boundsHowManyRun_andOrdersComeBeforeRepetitions() {
+    void limit_boundsConcurrency_andNewRequestsPrecedeRepetitions() {
         schedule = new OperationSchedule(_ -> 0, 1, 1);
         submit("a", "monitor", INTERVAL_MS);
         finish("a_monitor_10000");
         submit("b", "monitor", INTERVAL_MS);
         finish("b_monitor_10000");
         submit("slow", "start", 0);
-        pass(INTERVAL_MS);
+        advance(INTERVAL_MS);
         submit("c", "stop", 0);
-        assertThat(begun()).containsExactly("slow_start_0");
+        assertThat(started()).containsExactly("slow_start_0");
         finish("slow_start_0");
-        assertThat(begun()).containsExactly("c_stop_0");
+        assertThat(started()).containsExactly("c_stop_0");
         finish("c_stop_0");
-        assertThat(begun()).containsExactly("a_monitor_10000");
+        assertThat(started()).containsExactly("a_monitor_10000");
         effects.addAll(schedule.limit(2, now()));
-        assertThat(begun()).containsExactly("a_monitor_10000", "b_monitor_10000");
+        assertThat(started()).containsExactly("a_monitor_10000", "b_monitor_10000");
     }
 
     @Test
@@ -142,22 +142,22 @@ class OperationScheduleTest {
         submit("a", "monitor", INTERVAL_MS);
         finish("a_monitor_10000");
         assertThat(reported().rc()).isEqualTo(Ocf.SUCCESS);
-        pass(INTERVAL_MS - 1);
-        assertThat(begun()).isEmpty();
-        pass(1);
+        advance(INTERVAL_MS - 1);
+        assertThat(started()).isEmpty();
+        advance(1);
         finish("a_monitor_10000");
         assertThat(nothingReported()).isTrue();
-        pass(INTERVAL_MS);
-        finish("a_monitor_10000", AgentAnswer.of(Ocf.NOT_RUNNING, "gone"));
+        advance(INTERVAL_MS);
+        finish("a_monitor_10000", AgentResult.of(Ocf.NOT_RUNNING, "gone"));
         OperationResult failed = reported();
         assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
         assertThat(failed.exitReason()).isEqualTo("gone");
         assertThat(failed.callId()).as("the call of the order").isEqualTo(1);
-        pass(INTERVAL_MS);
-        finish("a_monitor_10000", AgentAnswer.of(Ocf.NOT_RUNNING, "gone"));
+        advance(INTERVAL_MS);
+        finish("a_monitor_10000", AgentResult.of(Ocf.NOT_RUNNING, "gone"));
         assertThat(nothingReported()).isTrue();
-        pass(INTERVAL_MS);
-        finish("a_monitor_10000", AgentAnswer.of(Ocf.NOT_RUNNING, "for another reason"));
+        advance(INTERVAL_MS);
+        finish("a_monitor_10000", AgentResult.of(Ocf.NOT_RUNNING, "for another reason"));
         assertThat(reported().exitReason()).isEqualTo("for another reason");
     }
 
@@ -172,26 +172,26 @@ class OperationScheduleTest {
             finish("r" + i + "_monitor_10000");
         }
         effects.clear();
-        pass(INTERVAL_MS - 1);
-        assertThat(begun()).isEmpty();
-        pass(INTERVAL_MS / 20);
-        assertThat(begun()).as("half of the jitter").hasSizeBetween(30, 70);
-        pass(INTERVAL_MS / 20 + 1);
-        assertThat(begun()).hasSize(100);
+        advance(INTERVAL_MS - 1);
+        assertThat(started()).isEmpty();
+        advance(INTERVAL_MS / 20);
+        assertThat(started()).as("half of the jitter").hasSizeBetween(30, 70);
+        advance(INTERVAL_MS / 20 + 1);
+        assertThat(started()).hasSize(100);
     }
 
     @Test
-    void timeout_asksToEnd_thenKills_andReportsTimedOut() {
+    void timeout_terminates_thenKills_andReportsTimedOut() {
         submit("a", "start", 0);
-        pass(4_999);
+        advance(4_999);
         assertThat(effects).hasSize(1);
-        pass(1);
-        assertThat(effects).contains(new ScheduleEffect.End(1, false));
-        assertThat(effects).doesNotContain(new ScheduleEffect.End(1, true));
-        pass(OperationSchedule.GRACE_MS);
-        assertThat(effects).contains(new ScheduleEffect.End(1, true));
+        advance(1);
+        assertThat(effects).contains(new ScheduleEffect.Abort(1, false));
+        assertThat(effects).doesNotContain(new ScheduleEffect.Abort(1, true));
+        advance(OperationSchedule.GRACE_MS);
+        assertThat(effects).contains(new ScheduleEffect.Abort(1, true));
         assertThat(schedule.nextDueMs()).isEqualTo(Long.MAX_VALUE);
-        finish("a_start_0", AgentAnswer.failed("Process interrupted by signal 9"));
+        finish("a_start_0", AgentResult.failed("Process interrupted by signal 9"));
         OperationResult result = reported();
         assertThat(result.status()).isEqualTo(Status.TIMEOUT);
         assertThat(result.rc()).isEqualTo(Ocf.GENERIC_ERROR);
@@ -199,25 +199,25 @@ class OperationScheduleTest {
     }
 
     @Test
-    void cancel_ofWhatWaits_reportsAtOnce_andOfWhatRuns_killsFirst() {
+    void cancel_reportsAWaitingJobImmediately_andKillsARunningOneFirst() {
         submit("a", "monitor", INTERVAL_MS);
         finish("a_monitor_10000");
         effects.clear();
         assertThat(schedule.cancel("a", "monitor", INTERVAL_MS, now(), effects)).isTrue();
         assertThat(reported().status()).isEqualTo(Status.CANCELLED);
         assertThat(schedule.cancel("a", "monitor", INTERVAL_MS, now(), effects)).isFalse();
-        pass(INTERVAL_MS * 3);
+        advance(INTERVAL_MS * 3);
         assertThat(effects).isEmpty();
 
         submit("b", "monitor", INTERVAL_MS);
         assertThat(schedule.cancel("b", "monitor", INTERVAL_MS, now(), effects)).isTrue();
-        assertThat(effects).contains(new ScheduleEffect.End(2, true));
+        assertThat(effects).contains(new ScheduleEffect.Abort(2, true));
         assertThat(nothingReported()).isTrue();
         assertThat(schedule.recurring()).isEmpty();
-        finish("b_monitor_10000", AgentAnswer.failed("Process interrupted by signal 9"));
+        finish("b_monitor_10000", AgentResult.failed("Process interrupted by signal 9"));
         assertThat(reported().status()).isEqualTo(Status.CANCELLED);
-        pass(INTERVAL_MS * 3);
-        assertThat(begun()).isEmpty();
+        advance(INTERVAL_MS * 3);
+        assertThat(started()).isEmpty();
     }
 
     @Test
@@ -233,92 +233,92 @@ class OperationScheduleTest {
         submit("a", "stop", 0);
         assertThat(reported().status()).isEqualTo(Status.CANCELLED);
         assertThat(schedule.recurring()).hasSize(1);
-        assertThat(begun()).containsExactly("a_stop_0");
+        assertThat(started()).containsExactly("a_stop_0");
     }
 
     @Test
-    void sameOrderAgain_takesThePlaceOfTheFormer_andReportsAnew() {
+    void repeatedRequest_replacesThePreviousOne_andReportsAgain() {
         submit("a", "monitor", INTERVAL_MS);
         finish("a_monitor_10000");
         assertThat(reported().callId()).isEqualTo(1);
         submit("a", "monitor", INTERVAL_MS);
         submit("a", "monitor", INTERVAL_MS);
-        long former = begun("a_monitor_10000");
-        effects.addAll(schedule.finished(former, AgentAnswer.of(0), now()));
+        long former = started("a_monitor_10000");
+        effects.addAll(schedule.finished(former, AgentResult.of(0), now()));
         assertThat(nothingReported()).as("that of the one that was replaced").isTrue();
         finish("a_monitor_10000");
         assertThat(reported().callId()).isEqualTo(3);
         assertThat(schedule.recurring()).hasSize(1);
-        pass(INTERVAL_MS);
-        assertThat(begun()).containsExactly("a_monitor_10000");
+        advance(INTERVAL_MS);
+        assertThat(started()).containsExactly("a_monitor_10000");
     }
 
     @Test
-    void startDelay_keepsOneBack_andNoOther() {
-        effects.addAll(schedule.submit(order("a", "monitor", INTERVAL_MS, 3_000), now()));
+    void startDelay_delaysOnlyItsOwnRequest() {
+        effects.addAll(schedule.submit(request("a", "monitor", INTERVAL_MS, 3_000), now()));
         submit("a", "notify", 0);
-        assertThat(begun()).containsExactly("a_notify_0");
+        assertThat(started()).containsExactly("a_notify_0");
         finish("a_notify_0");
         effects.clear();
-        pass(2_999);
-        assertThat(begun()).isEmpty();
+        advance(2_999);
+        assertThat(started()).isEmpty();
         assertThat(schedule.nextDueMs()).isEqualTo(nowMs + 1);
-        pass(1);
-        assertThat(begun()).containsExactly("a_monitor_10000");
+        advance(1);
+        assertThat(started()).containsExactly("a_monitor_10000");
     }
 
     @Test
-    void stimulus_runsMonitorsAtOnce_butNotWithoutEnd() {
+    void monitorNow_runsMonitorsImmediately_butIsRateLimited() {
         submit("a", "monitor", INTERVAL_MS);
         finish("a_monitor_10000");
         effects.clear();
         nowMs += 500;
-        effects.addAll(schedule.stimulate("a", now()));
-        assertThat(begun()).containsExactly("a_monitor_10000");
-        effects.addAll(schedule.stimulate("a", now()));
+        effects.addAll(schedule.monitorNow("a", now()));
+        assertThat(started()).containsExactly("a_monitor_10000");
+        effects.addAll(schedule.monitorNow("a", now()));
         finish("a_monitor_10000");
-        assertThat(begun()).as("one may have looked too early, but not at once").isEmpty();
-        effects.addAll(schedule.stimulate("a", now()));
-        effects.addAll(schedule.stimulate("a", now()));
-        pass(OperationSchedule.STIMULUS_GAP_MS - 1);
-        assertThat(begun()).isEmpty();
-        pass(1);
+        assertThat(started()).as("one may have looked too early, but not at once").isEmpty();
+        effects.addAll(schedule.monitorNow("a", now()));
+        effects.addAll(schedule.monitorNow("a", now()));
+        advance(OperationSchedule.IMMEDIATE_MONITOR_GAP_MS - 1);
+        assertThat(started()).isEmpty();
+        advance(1);
         finish("a_monitor_10000");
-        pass(INTERVAL_MS - 1);
-        assertThat(begun()).isEmpty();
-        pass(1);
-        assertThat(begun()).hasSize(1);
-        effects.addAll(schedule.stimulate("nobody", now()));
+        advance(INTERVAL_MS - 1);
+        assertThat(started()).isEmpty();
+        advance(1);
+        assertThat(started()).hasSize(1);
+        effects.addAll(schedule.monitorNow("nobody", now()));
     }
 
     /** Checks the invariants against a reference model after each random step. */
     @Test
-    void storm_neverRunsTwoOfAResource_norMoreThanTheLimit_andAnswersEachOrder() {
+    void randomWorkload_serializesEachResource_respectsTheLimit_andCompletesEachRequest() {
         for (int seed = 0; seed < 200; seed++) {
-            new Storm(seed).run();
+            new RandomWorkload(seed).run();
         }
     }
 
-    private static final class Storm {
+    private static final class RandomWorkload {
         private static final String[] OPERATIONS = {"start", "stop", "monitor", "notify"};
         private final Random random;
         private final String name;
         private final OperationSchedule schedule;
         private final int limit;
-        private final Map<Long, OperationOrder> running = new HashMap<>();
-        private final Map<Integer, OperationOrder> unanswered = new HashMap<>();
+        private final Map<Long, OperationRequest> running = new HashMap<>();
+        private final Map<Integer, OperationRequest> unanswered = new HashMap<>();
         private long nowMs;
-        private int orders;
+        private int requests;
 
-        Storm(int seed) {
+        RandomWorkload(int seed) {
             random = new Random(seed);
             name = "seed " + seed;
             limit = 1 + random.nextInt(4);
             schedule = new OperationSchedule(random::nextLong, limit, 1);
         }
 
-        Moment now() {
-            return new Moment(nowMs, nowMs / 1000);
+        ClockReading now() {
+            return new ClockReading(nowMs, nowMs / 1000);
         }
 
         void run() {
@@ -326,9 +326,9 @@ class OperationScheduleTest {
                 nowMs += random.nextInt(400);
                 take(schedule.advance(now()));
                 switch (random.nextInt(5)) {
-                    case 0, 1 -> order();
+                    case 0, 1 -> request();
                     case 2 -> finishOne();
-                    case 3 -> take(schedule.stimulate(resource(), now()));
+                    case 3 -> take(schedule.monitorNow(resource(), now()));
                     default -> {
                         List<ScheduleEffect> effects = new ArrayList<>();
                         boolean _ = schedule.cancel(resource(), "monitor", 1_000, now(), effects);
@@ -352,14 +352,14 @@ class OperationScheduleTest {
             return "r" + random.nextInt(5);
         }
 
-        private void order() {
+        private void request() {
             String operation = OPERATIONS[random.nextInt(OPERATIONS.length)];
             long intervalMs = operation.equals("monitor") && random.nextBoolean() ? 1_000 : 0;
-            OperationOrder order =
-                    new OperationOrder(
+            OperationRequest request =
+                    new OperationRequest(
                             1,
                             1,
-                            ++orders,
+                            ++requests,
                             resource(),
                             AGENT,
                             operation,
@@ -370,34 +370,34 @@ class OperationScheduleTest {
                             0,
                             "");
             if (intervalMs > 0) {
-                unanswered.values().removeIf(former -> former.key().equals(order.key()));
+                unanswered.values().removeIf(former -> former.key().equals(request.key()));
             }
-            unanswered.put(order.step(), order);
-            take(schedule.submit(order, now()));
+            unanswered.put(request.step(), request);
+            take(schedule.submit(request, now()));
         }
 
         private void finishOne() {
             if (!running.isEmpty()) {
                 long run = running.keySet().iterator().next();
                 running.remove(run);
-                take(schedule.finished(run, AgentAnswer.of(random.nextInt(2)), now()));
+                take(schedule.finished(run, AgentResult.of(random.nextInt(2)), now()));
             }
         }
 
         private void take(List<ScheduleEffect> effects) {
             for (ScheduleEffect effect : effects) {
                 switch (effect) {
-                    case ScheduleEffect.Begin(long run, OperationOrder order) -> {
+                    case ScheduleEffect.Start(long run, OperationRequest request) -> {
                         assertThat(running.values())
                                 .as("%s: two of one resource", name)
-                                .noneMatch(other -> other.resource().equals(order.resource()));
-                        running.put(run, order);
+                                .noneMatch(other -> other.resource().equals(request.resource()));
+                        running.put(run, request);
                         assertThat(running.size()).as(name).isLessThanOrEqualTo(limit);
                     }
-                    case ScheduleEffect.End(long run, boolean _) ->
+                    case ScheduleEffect.Abort(long run, boolean _) ->
                             assertThat(running).as(name).containsKey(run);
                     case ScheduleEffect.Report(OperationResult result) ->
-                            unanswered.remove(result.order().step());
+                            unanswered.remove(result.request().step());
                 }
             }
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
-import io.aplomb.cluster.watchdog.Step;
+import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
@@ -28,28 +28,28 @@ class ProcessAgentTest {
     private static final AgentName NAME = new AgentName("aplomb", null, "Process");
 
     @TempDir Path home;
-    private ExecutorRoom room;
+    private ExecutorFixture fixture;
 
     @BeforeEach
     void open() throws IOException {
-        room = new ExecutorRoom(home, home.resolve("ocf"));
+        fixture = new ExecutorFixture(home, home.resolve("ocf"));
     }
 
     @AfterEach
     void close() throws IOException {
-        room.close();
-        for (int pid : MarkedProcesses.of(room.places(), "p").keySet()) {
+        fixture.close();
+        for (int pid : MarkedProcesses.of(fixture.paths(), "p").keySet()) {
             boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
         }
     }
 
     private OperationResult run(String operation, Map<String, String> parameters)
             throws InterruptedException {
-        return room.run("p", NAME, operation, parameters);
+        return fixture.run("p", NAME, operation, parameters);
     }
 
     private int pid() throws IOException {
-        return new ProcessRecord(room.places(), "p").running().orElseThrow().pid();
+        return new ProcessRecord(fixture.paths(), "p").running().orElseThrow().pid();
     }
 
     @Test
@@ -72,17 +72,17 @@ class ProcessAgentTest {
         assertThat(ProcessTable.environment(pid)).contains("A=1", "B=two words");
         assertThat(Files.readString(home.resolve("p.pid"))).isEqualTo(pid + "\n");
         assertThat(Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"))).isEqualTo(home);
-        assertThat(room.hold("p").stop().getFirst())
+        assertThat(fixture.hold("p").stop().getFirst())
                 .isInstanceOfSatisfying(
-                        Step.Kill.class,
+                        StopStep.Kill.class,
                         kill ->
                                 assertThat(kill.target())
                                         .isInstanceOfSatisfying(
-                                                Step.Session.class,
+                                                StopStep.Session.class,
                                                 session ->
                                                         assertThat(session.leader())
                                                                 .isEqualTo(pid)));
-        try (ExecutorRoom successor = new ExecutorRoom(home, home.resolve("ocf"))) {
+        try (ExecutorFixture successor = new ExecutorFixture(home, home.resolve("ocf"))) {
             assertThat(successor.run("p", NAME, "monitor", parameters).rc()).isZero();
         }
         assertThat(run("start", parameters).succeeded()).as("again").isTrue();
@@ -94,20 +94,20 @@ class ProcessAgentTest {
     }
 
     @Test
-    void processThatDies_isReportedAtOnce_withHowItEnded() throws Exception {
+    void processThatDies_isReportedImmediately_withItsExitReason() throws Exception {
         Map<String, String> parameters = Map.of("command", "sleep 1000");
         run("start", parameters);
-        room.order("p", NAME, "monitor", 3_600_000, 20_000, parameters);
-        assertThat(room.next().rc()).isZero();
-        assertThat(room.followed()).isEqualTo(Map.entry("p", Set.of(pid())));
+        fixture.submit("p", NAME, "monitor", 3_600_000, 20_000, parameters);
+        assertThat(fixture.next().rc()).isZero();
+        assertThat(fixture.watched()).isEqualTo(Map.entry("p", Set.of(pid())));
         assertThat(Processes.signal(pid(), ChildProcess.SIGKILL)).isTrue();
-        OperationResult failed = room.next();
+        OperationResult failed = fixture.next();
         assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
         assertThat(failed.exitReason()).isEqualTo("the process was terminated by signal 9");
     }
 
     @Test
-    void stop_endsWhatTheProcessStarted_alsoInAnotherSession_andWhatDoesNotListen()
+    void stop_killsDescendants_evenInOtherSessionsOrIgnoringSignals()
             throws Exception {
         Path ready = home.resolve("ready");
         String script =
@@ -117,38 +117,38 @@ class ProcessAgentTest {
         Map<String, String> parameters =
                 Map.of("command", script, "health", "test -e " + ready, "log", "/dev/null");
         assertThat(run("start", parameters).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(room.places(), "p").size()).isGreaterThanOrEqualTo(3);
-        room.order("p", NAME, "stop", 0, 1_000, parameters);
-        OperationResult stopped = room.next();
+        assertThat(MarkedProcesses.of(fixture.paths(), "p").size()).isGreaterThanOrEqualTo(3);
+        fixture.submit("p", NAME, "stop", 0, 1_000, parameters);
+        OperationResult stopped = fixture.next();
         assertThat(stopped.succeeded()).as(stopped.toString()).isTrue();
-        assertThat(MarkedProcesses.of(room.places(), "p")).isEmpty();
+        assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
     }
 
     @Test
-    void processThatEndsAtOnce_hasNotStarted() throws Exception {
+    void processThatExitsImmediately_failsTheStart() throws Exception {
         OperationResult result = run("start", Map.of("command", "sh -c 'echo oops; exit 3'"));
         assertThat(result.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(result.exitReason()).isEqualTo("the process exited with status 3");
-        assertThat(Files.readString(room.places().state().resolve("agent-logs/p.log")))
+        assertThat(Files.readString(fixture.paths().state().resolve("agent-logs/p.log")))
                 .isEqualTo("oops\n");
     }
 
     @Test
-    void processThatBecomesHealthyNever_timesOut_andIsStopped() throws Exception {
+    void processThatNeverBecomesHealthy_timesOut_andIsStopped() throws Exception {
         Map<String, String> parameters = new HashMap<>();
         parameters.put("command", "sleep 1000");
         parameters.put("health", "sh -c 'echo not yet; exit 1'");
-        room.order("p", NAME, "start", 0, 500, parameters);
-        assertThat(room.next().status()).isEqualTo(Status.TIMEOUT);
+        fixture.submit("p", NAME, "start", 0, 500, parameters);
+        assertThat(fixture.next().status()).isEqualTo(Status.TIMEOUT);
         OperationResult monitor = run("monitor", parameters);
         assertThat(monitor.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(monitor.exitReason()).isEqualTo("not healthy: not yet");
         assertThat(run("stop", parameters).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(room.places(), "p")).isEmpty();
+        assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
     }
 
     @Test
-    void configurationThatIsWrong_isRefused() throws Exception {
+    void invalidConfiguration_isRefused() throws Exception {
         assertThat(run("start", Map.of()).rc()).isEqualTo(Ocf.NOT_CONFIGURED);
         assertThat(run("start", Map.of("command", "no-such-program-here")).rc())
                 .isEqualTo(Ocf.NOT_INSTALLED);

@@ -7,7 +7,7 @@ import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Ports;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.URI;
@@ -33,25 +33,25 @@ class TomcatAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Tomcat");
     private static final Path TOMCAT =
-            ProjectFolder.root()
+            ProjectDirectory.root()
                     .resolve("examples/progres/target/platform/tomcat")
                     .toAbsolutePath()
                     .normalize();
     private static final String JAVA_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m";
 
     @TempDir Path home;
-    private ExecutorRoom room;
+    private ExecutorFixture fixture;
 
     @BeforeEach
     void open() throws IOException {
-        room = new ExecutorRoom(home, home.resolve("ocf"));
+        fixture = new ExecutorFixture(home, home.resolve("ocf"));
     }
 
     @AfterEach
     void close() throws IOException {
-        room.close();
+        fixture.close();
         for (String resource : List.of("one", "two")) {
-            for (int pid : MarkedProcesses.of(room.places(), resource).keySet()) {
+            for (int pid : MarkedProcesses.of(fixture.paths(), resource).keySet()) {
                 boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
             }
         }
@@ -92,10 +92,10 @@ class TomcatAgentTest {
         Path application = application();
         Map<String, String> one = instance("one", application);
         Map<String, String> two = instance("two", application);
-        assertThat(room.run("one", NAME, "monitor", one).rc()).isEqualTo(Ocf.NOT_RUNNING);
+        assertThat(fixture.run("one", NAME, "monitor", one).rc()).isEqualTo(Ocf.NOT_RUNNING);
         for (var instance : Map.of("one", one, "two", two).entrySet()) {
             OperationResult started =
-                    room.run(instance.getKey(), NAME, "start", instance.getValue());
+                    fixture.run(instance.getKey(), NAME, "start", instance.getValue());
             assertThat(started.succeeded()).as(started.toString()).isTrue();
             HttpResponse<String> page = get(instance.getValue(), "/session.jsp");
             assertThat(page.body()).isEqualTo("two words & more");
@@ -103,63 +103,63 @@ class TomcatAgentTest {
                     .containsPattern("JSESSIONID=[0-9A-F]+\\." + instance.getKey() + ";");
         }
 
-        room.order("one", NAME, "monitor", 3_600_000, 20_000, one);
-        assertThat(room.next().rc()).isZero();
-        int pid = new ProcessRecord(room.places(), "one").running().orElseThrow().pid();
+        fixture.submit("one", NAME, "monitor", 3_600_000, 20_000, one);
+        assertThat(fixture.next().rc()).isZero();
+        int pid = new ProcessRecord(fixture.paths(), "one").running().orElseThrow().pid();
         assertThat(Processes.signal(pid, ChildProcess.SIGKILL)).isTrue();
-        OperationResult failed = room.next();
+        OperationResult failed = fixture.next();
         assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
         assertThat(failed.exitReason()).isEqualTo("the process was terminated by signal 9");
         assertThat(get(two, "/page.txt").body()).isEqualTo("well\n");
 
-        assertThat(room.run("two", NAME, "stop", two).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(room.places(), "two")).isEmpty();
-        assertThat(Files.readString(room.places().state().resolve("agent-logs/two.log")))
+        assertThat(fixture.run("two", NAME, "stop", two).succeeded()).isTrue();
+        assertThat(MarkedProcesses.of(fixture.paths(), "two")).isEmpty();
+        assertThat(Files.readString(fixture.paths().state().resolve("agent-logs/two.log")))
                 .as("it had the time to end in order")
                 .contains("Stopping service [Catalina]");
     }
 
     @Test
-    void base_isMadeOnce_andWhatItsOwnerChangesIsKept() throws Exception {
+    void base_isCreatedOnce_andOperatorChangesAreKept() throws Exception {
         Map<String, String> one = instance("one", application());
         Path base = home.resolve("base");
         one.put("base", base.toString());
-        assertThat(room.run("one", NAME, "start", one).succeeded()).isTrue();
-        assertThat(room.run("one", NAME, "stop", one).succeeded()).isTrue();
+        assertThat(fixture.run("one", NAME, "start", one).succeeded()).isTrue();
+        assertThat(fixture.run("one", NAME, "stop", one).succeeded()).isTrue();
         Path server = base.resolve("conf/server.xml");
         String changed =
                 Files.readString(server)
                         .replace("<Connector ", "<Connector server=\"of its owner\" ");
         Path _ = Files.writeString(server, changed);
 
-        assertThat(room.run("one", NAME, "start", one).succeeded()).isTrue();
+        assertThat(fixture.run("one", NAME, "start", one).succeeded()).isTrue();
         assertThat(get(one, "/page.txt").headers().firstValue("Server")).hasValue("of its owner");
 
         one.put("health", "/nowhere");
-        OperationResult ill = room.run("one", NAME, "monitor", one);
+        OperationResult ill = fixture.run("one", NAME, "monitor", one);
         assertThat(ill.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(ill.exitReason()).isEqualTo("not healthy: /nowhere returned status 404");
-        assertThat(room.run("one", NAME, "stop", one).succeeded()).isTrue();
+        assertThat(fixture.run("one", NAME, "stop", one).succeeded()).isTrue();
     }
 
     @Test
-    void configurationThatIsWrong_isRefused() throws Exception {
+    void invalidConfiguration_isRefused() throws Exception {
         Map<String, String> wrong = new HashMap<>();
-        assertThat(room.run("one", NAME, "start", wrong).exitReason())
+        assertThat(fixture.run("one", NAME, "start", wrong).exitReason())
                 .isEqualTo("parameter home is missing");
         wrong.put("home", home.resolve("nowhere").toString());
-        assertThat(room.run("one", NAME, "start", wrong).rc()).isEqualTo(Ocf.NOT_INSTALLED);
+        assertThat(fixture.run("one", NAME, "start", wrong).rc()).isEqualTo(Ocf.NOT_INSTALLED);
         wrong.put("port", "80a");
-        assertThat(room.run("one", NAME, "start", wrong).exitReason())
+        assertThat(fixture.run("one", NAME, "start", wrong).exitReason())
                 .isEqualTo("port: 80a is not a number from 1 to 65535");
         wrong.put("port", "8080");
         wrong.put("health", "health");
-        assertThat(room.run("one", NAME, "validate-all", wrong).exitReason())
+        assertThat(fixture.run("one", NAME, "validate-all", wrong).exitReason())
                 .isEqualTo("health: health is not a path such as /health");
     }
 
     @Test
-    void tomcatOfTheBuild_isForEveryUser() throws Exception {
+    void tomcatOfTheBuild_isAccessibleToEveryUser() throws Exception {
         assertThat(
                         Files.getPosixFilePermissions(
                                 RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"))))

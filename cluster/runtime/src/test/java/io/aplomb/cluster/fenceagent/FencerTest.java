@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.OperationResult.Status;
-import io.aplomb.cluster.fence.FenceAnswer;
+import io.aplomb.cluster.fence.FenceAgentResult;
 import io.aplomb.cluster.fence.FenceConfiguration;
 import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceLevel;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FencerTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;
-    private static final Duration LIMIT = Duration.ofSeconds(LIMIT_S);
+    private static final Duration TIMEOUT = Duration.ofSeconds(LIMIT_S);
 
     /** An agent that records its input and behaves as its parameters specify. */
     private static final String AGENT =
@@ -61,21 +61,21 @@ class FencerTest {
             exit 0
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private FenceAgents agents;
 
     @BeforeEach
     void agent() throws Exception {
-        Path file = folder.resolve("fence_test");
-        Files.writeString(file, AGENT.replace("FOLDER", folder.toString()));
+        Path file = directory.resolve("fence_test");
+        Files.writeString(file, AGENT.replace("FOLDER", directory.toString()));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-        agents = new FenceAgents(List.of(folder));
+        agents = new FenceAgents(List.of(directory));
     }
 
     @Test
     void fenceDummy_ofTheDistribution_switchesOff_andOn() throws Exception {
         var _ = RequiredTool.path("fence_dummy");
-        Path status = folder.resolve("status");
+        Path status = directory.resolve("status");
         Files.writeString(status, "on");
         Map<String, String> parameters =
                 Map.of(
@@ -107,10 +107,10 @@ class FencerTest {
             })
     void metadataOfTheDistribution_isUnderstood(String agent) throws Exception {
         var _ = RequiredTool.path(agent);
-        FenceAnswer answer =
+        FenceAgentResult result =
                 FenceAgents.ofThisMachine().run(agent, Map.of("action", "metadata"), LIMIT_MS);
-        assertThat(answer.succeeded()).as(answer.text()).isTrue();
-        FenceMetadata metadata = FenceMetadata.parse(answer.output());
+        assertThat(result.succeeded()).as(result.text()).isTrue();
+        FenceMetadata metadata = FenceMetadata.parse(result.output());
         assertThat(metadata.supports("off")).isTrue();
         assertThat(metadata.supports("monitor")).isTrue();
         assertThat(metadata.unfences()).isEqualTo(agent.equals("fence_scsi"));
@@ -118,7 +118,7 @@ class FencerTest {
     }
 
     @Test
-    void listOfAnAgent_decidesWhomItCanFence() throws Exception {
+    void hostListOfAnAgent_decidesWhichNodesItCanFence() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             fencer.configure(of(device(Map.of("pcmk_host_map", "node-a:1;node-b:7"))));
             fencer.configure(of(device(Map.of())));
@@ -131,7 +131,7 @@ class FencerTest {
     }
 
     @Test
-    void failure_isTriedTwice_andTold() throws Exception {
+    void failure_isTriedTwice_andReported() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             fencer.configure(of(device(Map.of("pcmk_host_list", "n1", "fail", "off"))));
             FencingRecord record = fence(fencer, "n1", "off");
@@ -144,7 +144,7 @@ class FencerTest {
     }
 
     @Test
-    void agentThatHangs_isKilledWithWhatItStarted() throws Exception {
+    void hungAgent_isKilledWithItsDescendants() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             Map<String, String> parameters =
                     Map.of("pcmk_host_map", "n1:hang", "pcmk_off_timeout", "10s");
@@ -152,7 +152,7 @@ class FencerTest {
             FencingRecord record = fence(fencer, "n1", "off");
             assertThat(record.succeeded()).isFalse();
             assertThat(record.detail()).isEqualTo("test: off: timed out");
-            long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
+            long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
             var process = ProcessHandle.of(pid);
             if (process.isPresent()) {
                 process.get().onExit().get(LIMIT_S, TimeUnit.SECONDS);
@@ -161,7 +161,7 @@ class FencerTest {
     }
 
     @Test
-    void personConfirms_whoWaitsGoesOn() throws Exception {
+    void operatorConfirmation_completesPendingRequests() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             fencer.configure(of(device(Map.of("pcmk_host_map", "n1:hang"))));
             var record = fencer.fence("n1", "off", Duration.ofHours(1), Duration.ZERO);
@@ -187,7 +187,7 @@ class FencerTest {
     }
 
     @Test
-    void registry_looksAtADevice_andTellsWhyItFails() throws Exception {
+    void registry_monitorsADevice_andReportsWhyItFails() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             FencerRegistry registry = new FencerRegistry(fencer);
             assertThat(registry.register("d", "fence_test", Map.of(), LIMIT_MS).rc()).isZero();
@@ -212,19 +212,19 @@ class FencerTest {
             assertThat(agents.run(agent, Map.of(), LIMIT_MS).succeeded()).isFalse();
         }
         assertThat(agents.names()).containsExactly("fence_test");
-        FenceAnswer twoLines = agents.run("fence_test", Map.of("a", "b\naction=off"), LIMIT_MS);
+        FenceAgentResult twoLines = agents.run("fence_test", Map.of("a", "b\naction=off"), LIMIT_MS);
         assertThat(twoLines.succeeded()).isFalse();
-        assertThat(folder.resolve("calls")).doesNotExist();
+        assertThat(directory.resolve("calls")).doesNotExist();
     }
 
     @Test
-    void close_letsNobodyWait() throws Exception {
+    void close_cancelsPendingRequests() throws Exception {
         Fencer fencer = fencer(agents);
         fencer.configure(of(device(Map.of("pcmk_host_map", "n1:hang"))));
         var record = fencer.fence("n1", "off", Duration.ofHours(1), Duration.ZERO);
         fencer.close();
         assertThat(record).isCancelled();
-        assertThat(fencer.fence("n1", "off", LIMIT, Duration.ZERO)).isCancelled();
+        assertThat(fencer.fence("n1", "off", TIMEOUT, Duration.ZERO)).isCancelled();
     }
 
     private static Fencer fencer(FenceAgents agents) {
@@ -241,10 +241,10 @@ class FencerTest {
 
     private static FencingRecord fence(Fencer fencer, String target, String action)
             throws Exception {
-        return fencer.fence(target, action, LIMIT, Duration.ZERO).get(LIMIT_S, TimeUnit.SECONDS);
+        return fencer.fence(target, action, TIMEOUT, Duration.ZERO).get(LIMIT_S, TimeUnit.SECONDS);
     }
 
     private List<String> calls() throws Exception {
-        return Files.readAllLines(folder.resolve("calls"));
+        return Files.readAllLines(directory.resolve("calls"));
     }
 }

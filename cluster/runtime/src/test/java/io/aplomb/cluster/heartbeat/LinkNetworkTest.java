@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.lab.fixture.NetworkThread;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.BufferedReader;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class LinkNetworkTest {
 
     @BeforeEach
     void machines() throws Exception {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
         authority = ClusterAuthority.create("demo", Instant.now());
         here = opened(new NetworkThread());
@@ -74,9 +74,9 @@ class LinkNetworkTest {
     }
 
     @Test
-    void oneCableCut_isALink_bothCut_isSilence_andBothComeBack() throws Exception {
-        Heard a = start(here, "a", hereId);
-        Heard b = start(there, "b", thereId);
+    void oneCableCut_losesALink_bothCut_losesTheNode_andBothRecover() throws Exception {
+        RecordingLinkListener a = start(here, "a", hereId);
+        RecordingLinkListener b = start(there, "b", thereId);
         a.awaitAll("up b", "link b 0 up", "link b 1 up");
         b.awaitAll("up a", "link a 0 up", "link a 1 up");
         here.ip("link set n1 down");
@@ -94,8 +94,8 @@ class LinkNetworkTest {
     @Test
     void cutInOneDirection_isNoticedByBoth() throws Exception {
         var _ = RequiredTool.path("nft");
-        Heard a = start(here, "a", hereId);
-        Heard b = start(there, "b", thereId);
+        RecordingLinkListener a = start(here, "a", hereId);
+        RecordingLinkListener b = start(there, "b", thereId);
         a.awaitAll("up b", "link b 0 up", "link b 1 up");
         b.awaitAll("up a", "link a 0 up", "link a 1 up");
         drop(there, "n0");
@@ -118,28 +118,28 @@ class LinkNetworkTest {
     }
 
     @Test
-    void killedProcess_isDeadAtOnce_andStoppedOneIsSilentAndComesBack() throws Exception {
+    void killedProcess_isDownImmediately_andSuspendedOneTimesOutAndRecovers() throws Exception {
         authority.identity(subject("b", thereId), List.of(), Instant.now()).save(state);
-        Heard a = start(here, "a", hereId);
+        RecordingLinkListener a = start(here, "a", hereId);
         Process process = there.run(() -> process("b").start());
         open.add(process::destroyForcibly);
         a.awaitAll("up b", "link b 0 up", "link b 1 up");
-        try (BufferedReader said = process.inputReader()) {
-            assertThat(said.readLine()).isEqualTo("up a");
+        try (BufferedReader output = process.inputReader()) {
+            assertThat(output.readLine()).isEqualTo("up a");
             signal(process, "STOP");
             assertThat(a.await("down b").line()).isEqualTo("down b SILENCE");
             signal(process, "CONT");
             a.await("up b");
             // The suspended node learns that it was declared down.
-            assertThat(said.readLine()).startsWith("down a");
-            assertThat(said.readLine()).isEqualTo("up a");
+            assertThat(output.readLine()).startsWith("down a");
+            assertThat(output.readLine()).isEqualTo("up a");
             long killedNs = System.nanoTime();
             signal(process, "KILL");
-            Heard.Event death = a.await("down b");
+            RecordingLinkListener.Event death = a.await("down b");
             assertThat(death.line()).isEqualTo("down b PROCESS_DEATH");
             assertThat(Duration.ofNanos(death.atNs() - killedNs))
                     .as("far from silence")
-                    .isLessThan(SETTINGS.silence().minusSeconds(1));
+                    .isLessThan(SETTINGS.silenceTimeout().minusSeconds(1));
         }
     }
 
@@ -161,8 +161,8 @@ class LinkNetworkTest {
                         LinkProcess.class.getName(),
                         state.toString(),
                         Integer.toString(PORT),
-                        Long.toString(SETTINGS.beat().toMillis()),
-                        Long.toString(SETTINGS.silence().toMillis()),
+                        Long.toString(SETTINGS.heartbeatInterval().toMillis()),
+                        Long.toString(SETTINGS.silenceTimeout().toMillis()),
                         "a",
                         hereId,
                         HERE,
@@ -172,16 +172,16 @@ class LinkNetworkTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 
-    private Heard start(NetworkThread machine, String name, String id) throws Exception {
+    private RecordingLinkListener start(NetworkThread machine, String name, String id) throws Exception {
         var identity = authority.identity(subject(name, id), List.of(), Instant.now());
-        Heard heard = new Heard();
-        Links links = machine.run(() -> Links.start(identity, SETTINGS, heard, BeatPayload.NONE));
+        RecordingLinkListener events = new RecordingLinkListener();
+        Links links = machine.run(() -> Links.start(identity, SETTINGS, events, HeartbeatPayload.NONE));
         open.add(links);
         links.setPeers(
                 List.of(
                         LinkProcess.peer("a", hereId, HERE, PORT),
                         LinkProcess.peer("b", thereId, THERE, PORT)));
-        return heard;
+        return events;
     }
 
     private static NodeSubject subject(String name, String id) {

@@ -18,7 +18,7 @@ final class LinkProcess {
         int port = Integer.parseInt(args[1]);
         LinkSettings settings =
                 LinkSettings.defaults()
-                        .withBeat(
+                        .withHeartbeat(
                                 Duration.ofMillis(Long.parseLong(args[2])),
                                 Duration.ofMillis(Long.parseLong(args[3])));
         List<Peer> peers = new ArrayList<>();
@@ -40,7 +40,7 @@ final class LinkProcess {
                     @Override
                     public void message(String peer, byte[] bytes) {}
                 };
-        try (Links links = Links.start(identity, settings, listener, BeatPayload.NONE)) {
+        try (Links links = Links.start(identity, settings, listener, HeartbeatPayload.NONE)) {
             links.setPeers(peers);
             while (System.in.read() >= 0) {
                 // until the input ends

@@ -19,16 +19,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class LinkSimulationTest {
     private static final int SEEDS = 150;
     private static final int LINKS = 2;
-    private static final int STORM_MS = 20_000;
-    private static final int CALM_MS = 25_000;
-    private static final int BEAT_MS = 50;
+    private static final int FAULT_PHASE_MS = 20_000;
+    private static final int RECOVERY_PHASE_MS = 25_000;
+    private static final int HEARTBEAT_MS = 50;
     private static final LinkSettings SETTINGS = LinkSettings.defaults();
 
     @Test
-    void streamsSurviveEveryStorm_andBothSidesAgreeAfterIt() throws Exception {
+    void streamsSurviveRandomFaults_andBothSidesAgreeAfterwards() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             try {
-                new World(seed).run();
+                new Simulation(seed).run();
             } catch (LinkProtocolException | AssertionError wrong) {
                 throw new AssertionError("seed " + seed, wrong);
             }
@@ -36,7 +36,7 @@ class LinkSimulationTest {
     }
 
     /** A frame in transit, or null for the end of the stream. */
-    private record Sent(long atMs, @Nullable Frame frame) {}
+    private record Sent(long atMs, @Nullable LinkFrame frame) {}
 
     /** A connection, with the frames that each end has sent. */
     private static final class Wire {
@@ -44,7 +44,7 @@ class LinkSimulationTest {
         private final List<Deque<Sent>> toEnd = List.of(new ArrayDeque<>(), new ArrayDeque<>());
         private final boolean[] open = {true, true};
         private final boolean[] greeted = new boolean[2];
-        private final BeatClock[] beats = new BeatClock[2];
+        private final HeartbeatTracker[] heartbeats = new HeartbeatTracker[2];
 
         Wire(int link) {
             this.link = link;
@@ -55,11 +55,11 @@ class LinkSimulationTest {
     private static final class Side {
         private final int end;
         private final long incarnation;
-        private final PeerWatch watch = new PeerWatch(SETTINGS);
+        private final PeerFailureDetector watch = new PeerFailureDetector(SETTINGS);
         private final OutboundStream out = new OutboundStream();
         private final InboundStream in = new InboundStream(SETTINGS.messageBytes());
         private final @Nullable Wire[] wires = new Wire[LINKS];
-        private final List<Wire> strangers = new ArrayList<>();
+        private final List<Wire> unauthenticated = new ArrayList<>();
         private @Nullable Wire carrier;
         private boolean up;
         private long stalledUntilMs;
@@ -72,7 +72,7 @@ class LinkSimulationTest {
         }
     }
 
-    private static final class World {
+    private static final class Simulation {
         private final Random random;
         private final boolean[][] cut = new boolean[LINKS][2];
         private final Side[] sides = new Side[2];
@@ -81,16 +81,16 @@ class LinkSimulationTest {
         private long messages;
         private long incarnations;
 
-        World(int seed) {
+        Simulation(int seed) {
             random = new Random(seed);
             sides[0] = new Side(0, ++incarnations);
             sides[1] = new Side(1, ++incarnations);
         }
 
         void run() throws Exception {
-            while (nowMs < STORM_MS) {
+            while (nowMs < FAULT_PHASE_MS) {
                 if (random.nextInt(150) == 0) {
-                    misfortune();
+                    injectFault();
                 }
                 step();
             }
@@ -98,7 +98,7 @@ class LinkSimulationTest {
                 link[0] = false;
                 link[1] = false;
             }
-            while (nowMs < STORM_MS + CALM_MS) {
+            while (nowMs < FAULT_PHASE_MS + RECOVERY_PHASE_MS) {
                 step();
             }
             assertThat(sides[0].up).as("first side").isTrue();
@@ -107,7 +107,7 @@ class LinkSimulationTest {
             assertThat(sides[0].out.heldBytes()).isLessThan(100_000);
         }
 
-        private void misfortune() {
+        private void injectFault() {
             int end = random.nextInt(2);
             switch (random.nextInt(12)) {
                 case 0 -> restart(end);
@@ -167,9 +167,9 @@ class LinkSimulationTest {
             Wire wire = new Wire(link);
             wires.add(wire);
             sides[0].wires[link] = wire;
-            sides[1].strangers.add(wire);
+            sides[1].unauthenticated.add(wire);
             for (Side side : sides) {
-                send(side, wire, new Frame.Hello(link, side.incarnation, side.watch.session()));
+                send(side, wire, new LinkFrame.Hello(link, side.incarnation, side.watch.session()));
             }
         }
 
@@ -177,8 +177,8 @@ class LinkSimulationTest {
             for (Wire wire : List.copyOf(wires)) {
                 deliver(side, wire);
             }
-            if (nowMs % BEAT_MS == side.end * 20) {
-                beat(side);
+            if (nowMs % HEARTBEAT_MS == side.end * 20) {
+                heartbeat(side);
             }
             if (ns(nowMs) >= side.watch.deadlineNs()) {
                 apply(side, new PeerInput.Tick());
@@ -196,7 +196,7 @@ class LinkSimulationTest {
                     && !queue.isEmpty()
                     && queue.element().atMs() <= nowMs
                     && !cut[wire.link][side.end]) {
-                Frame frame = queue.remove().frame();
+                LinkFrame frame = queue.remove().frame();
                 if (frame == null) {
                     ended(side, wire);
                 } else {
@@ -207,7 +207,7 @@ class LinkSimulationTest {
 
         private void ended(Side side, Wire wire) {
             close(side, wire);
-            side.strangers.remove(wire);
+            side.unauthenticated.remove(wire);
             if (side.wires[wire.link] == wire) {
                 side.wires[wire.link] = null;
                 if (wire.greeted[side.end]) {
@@ -216,31 +216,31 @@ class LinkSimulationTest {
             }
         }
 
-        private void received(Side side, Wire wire, Frame frame) throws LinkProtocolException {
+        private void received(Side side, Wire wire, LinkFrame frame) throws LinkProtocolException {
             int link = wire.link;
             switch (frame) {
-                case Frame.Hello hello -> greeted(side, wire, hello);
-                case Frame.Beat beat -> {
-                    long confirmed = wire.beats[side.end].heard(beat, ns(nowMs));
-                    side.out.confirmed(beat.expected());
-                    apply(side, new PeerInput.Heard(link, beat.ready(), confirmed));
+                case LinkFrame.Hello hello -> greeted(side, wire, hello);
+                case LinkFrame.Heartbeat heartbeat -> {
+                    long confirmed = wire.heartbeats[side.end].received(heartbeat, ns(nowMs));
+                    side.out.confirmed(heartbeat.expected());
+                    apply(side, new PeerInput.HeartbeatReceived(link, heartbeat.ready(), confirmed));
                 }
-                case Frame.Chunk chunk -> {
-                    apply(side, new PeerInput.Talked(link));
+                case LinkFrame.Chunk chunk -> {
+                    apply(side, new PeerInput.DataReceived(link));
                     assertThat(side.up).as("a message to one who is not ready").isTrue();
                     var message = side.in.accept(chunk);
                     if (message.isPresent()) {
                         check(side, message.get());
                     }
                 }
-                case Frame.Unheard() -> apply(side, new PeerInput.Unheard(link));
-                case Frame.Goodbye() -> apply(side, new PeerInput.Goodbye());
+                case LinkFrame.Unheard() -> apply(side, new PeerInput.Unheard(link));
+                case LinkFrame.Goodbye() -> apply(side, new PeerInput.Goodbye());
             }
         }
 
-        private void greeted(Side side, Wire wire, Frame.Hello hello) {
+        private void greeted(Side side, Wire wire, LinkFrame.Hello hello) {
             int link = wire.link;
-            side.strangers.remove(wire);
+            side.unauthenticated.remove(wire);
             Wire before = side.wires[link];
             if (side.watch.isStale(hello.incarnation(), hello.session())) {
                 close(side, wire);
@@ -254,9 +254,9 @@ class LinkSimulationTest {
             }
             side.wires[link] = wire;
             wire.greeted[side.end] = true;
-            wire.beats[side.end] = new BeatClock(SETTINGS.beatNs(), ns(nowMs));
+            wire.heartbeats[side.end] = new HeartbeatTracker(SETTINGS.heartbeatNs(), ns(nowMs));
             apply(side, new PeerInput.Connected(link, hello.incarnation(), hello.session()));
-            beat(side);
+            heartbeat(side);
         }
 
         private static void check(Side side, byte[] message) {
@@ -275,13 +275,13 @@ class LinkSimulationTest {
             return (int) (16 + number * 7919 % 30_000);
         }
 
-        private void beat(Side side) {
+        private void heartbeat(Side side) {
             for (Wire wire : side.wires) {
                 if (wire != null && wire.greeted[side.end]) {
                     send(
                             side,
                             wire,
-                            wire.beats[side.end].next(
+                            wire.heartbeats[side.end].next(
                                     side.watch.isReady() || side.up,
                                     1,
                                     side.in.expected(),
@@ -307,19 +307,19 @@ class LinkSimulationTest {
                 side.out.rewind();
             }
             for (int i = 0; i < 2; i++) {
-                Frame.Chunk chunk = side.out.take();
+                LinkFrame.Chunk chunk = side.out.take();
                 if (chunk != null) {
                     byte[] alone = new byte[chunk.length()];
                     System.arraycopy(chunk.bytes(), chunk.from(), alone, 0, chunk.length());
                     send(
                             side,
                             chosen,
-                            new Frame.Chunk(chunk.number(), chunk.last(), alone, 0, alone.length));
+                            new LinkFrame.Chunk(chunk.number(), chunk.last(), alone, 0, alone.length));
                 }
             }
         }
 
-        private void send(Side side, Wire wire, @Nullable Frame frame) {
+        private void send(Side side, Wire wire, @Nullable LinkFrame frame) {
             if (wire.open[side.end]) {
                 wire.toEnd.get(1 - side.end).add(new Sent(nowMs + 1 + random.nextInt(4), frame));
             }
@@ -339,11 +339,11 @@ class LinkSimulationTest {
                         Wire wire = side.wires[link];
                         if (wire != null) {
                             side.wires[link] = null;
-                            send(side, wire, new Frame.Unheard());
+                            send(side, wire, new LinkFrame.Unheard());
                             close(side, wire);
                         }
                     }
-                    case PeerEffect.Ready() -> beat(side);
+                    case PeerEffect.Ready() -> heartbeat(side);
                     case PeerEffect.Suspect _,
                             PeerEffect.Cleared _,
                             PeerEffect.LinkUp _,
@@ -364,8 +364,8 @@ class LinkSimulationTest {
                     side.wires[link] = null;
                 }
             }
-            side.strangers.forEach(wire -> close(side, wire));
-            side.strangers.clear();
+            side.unauthenticated.forEach(wire -> close(side, wire));
+            side.unauthenticated.clear();
         }
     }
 

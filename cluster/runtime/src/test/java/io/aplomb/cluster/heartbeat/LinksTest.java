@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Timeout;
 /** Tests real links over the loopback interface. The silence timeout is long, because the machine may be busy. */
 @Timeout(180)
 class LinksTest {
-    private static final LinkSettings PATIENT =
-            LinkSettings.defaults().withBeat(Duration.ofMillis(50), Duration.ofSeconds(20));
+    private static final LinkSettings LENIENT_SETTINGS =
+            LinkSettings.defaults().withHeartbeat(Duration.ofMillis(50), Duration.ofSeconds(20));
 
     private final ClusterAuthority authority = authority();
     private final List<Node> nodes = new ArrayList<>();
 
-    private record Node(Peer self, Heard heard, Links links) {
+    private record Node(Peer self, RecordingLinkListener events, Links links) {
         /** Returns this node as its peers see it. */
         Peer seen() throws Exception {
             return new Peer(self.name(), self.id(), links.report().get(60, SECONDS).listening());
@@ -46,26 +46,26 @@ class LinksTest {
 
     @Test
     void nodes_findEachOtherAndTalk() throws Exception {
-        Node a = start("a", 1, PATIENT);
-        Node b = start("b", 1, PATIENT);
-        Node c = start("c", 1, PATIENT);
-        acquaint(a, b, c);
-        a.heard().await("up b");
-        b.heard().awaitAll("up a", "up c");
-        c.heard().await("up b");
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
+        Node c = start("c", 1, LENIENT_SETTINGS);
+        connectAll(a, b, c);
+        a.events().await("up b");
+        b.events().awaitAll("up a", "up c");
+        c.events().await("up b");
         assertThat(b.links().send("a", "from b".getBytes(UTF_8))).isTrue();
         assertThat(b.links().send("c", "from b too".getBytes(UTF_8))).isTrue();
-        assertThat(new String(a.heard().awaitMessage(), UTF_8)).isEqualTo("from b");
-        assertThat(new String(c.heard().awaitMessage(), UTF_8)).isEqualTo("from b too");
+        assertThat(new String(a.events().awaitMessage(), UTF_8)).isEqualTo("from b");
+        assertThat(new String(c.events().awaitMessage(), UTF_8)).isEqualTo("from b too");
     }
 
     @Test
     void messages_comeWholeAndInOrder_bothWaysAtOnce() throws Exception {
-        Node a = start("a", 2, PATIENT);
-        Node b = start("b", 2, PATIENT);
-        acquaint(a, b);
-        a.heard().await("up b");
-        b.heard().await("up a");
+        Node a = start("a", 2, LENIENT_SETTINGS);
+        Node b = start("b", 2, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
+        b.events().await("up a");
         int count = 60;
         for (int i = 0; i < count; i++) {
             int size = i * 997 % 5 == 0 ? 300_000 : i * 13;
@@ -74,14 +74,14 @@ class LinksTest {
         }
         for (int i = 0; i < count; i++) {
             int size = i * 997 % 5 == 0 ? 300_000 : i * 13;
-            assertThat(b.heard().awaitMessage()).isEqualTo(numbered(i, size));
-            assertThat(a.heard().awaitMessage()).isEqualTo(numbered(i, size));
+            assertThat(b.events().awaitMessage()).isEqualTo(numbered(i, size));
+            assertThat(a.events().awaitMessage()).isEqualTo(numbered(i, size));
         }
     }
 
     @Test
-    void messageToNobody_isDroppedAndCounted() throws Exception {
-        Node a = start("a", 1, PATIENT);
+    void messageToAnAbsentPeer_isDroppedAndCounted() throws Exception {
+        Node a = start("a", 1, LENIENT_SETTINGS);
         var absent =
                 new Peer("b", UUID.randomUUID(), List.of(new InetSocketAddress("127.0.0.1", 9)));
         a.links().setPeers(List.of(a.self(), absent));
@@ -92,83 +92,83 @@ class LinksTest {
     }
 
     @Test
-    void goodbye_isNoDeath() throws Exception {
-        Node a = start("a", 2, PATIENT);
-        Node b = start("b", 2, PATIENT);
-        acquaint(a, b);
-        a.heard().await("up b");
+    void goodbye_isNotReportedAsDeath() throws Exception {
+        Node a = start("a", 2, LENIENT_SETTINGS);
+        Node b = start("b", 2, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
         b.links().close(true);
-        assertThat(a.heard().await("down b").line()).isEqualTo("down b GOODBYE");
+        assertThat(a.events().await("down b").line()).isEqualTo("down b GOODBYE");
     }
 
     @Test
-    void processThatEnds_isDeadAtOnce_seenFromBothSidesOfTheCall() throws Exception {
-        Node a = start("a", 2, PATIENT);
-        Node b = start("b", 2, PATIENT);
-        Node c = start("c", 2, PATIENT);
-        acquaint(a, b, c);
-        b.heard().awaitAll("up a", "up c");
-        a.heard().await("up b");
-        c.heard().await("up b");
+    void processExit_isDetectedImmediately_byInitiatorAndAcceptor() throws Exception {
+        Node a = start("a", 2, LENIENT_SETTINGS);
+        Node b = start("b", 2, LENIENT_SETTINGS);
+        Node c = start("c", 2, LENIENT_SETTINGS);
+        connectAll(a, b, c);
+        b.events().awaitAll("up a", "up c");
+        a.events().await("up b");
+        c.events().await("up b");
         b.links().close(false);
-        assertThat(a.heard().await("down b").line()).isEqualTo("down b PROCESS_DEATH");
-        assertThat(c.heard().await("down b").line()).isEqualTo("down b PROCESS_DEATH");
+        assertThat(a.events().await("down b").line()).isEqualTo("down b PROCESS_DEATH");
+        assertThat(c.events().await("down b").line()).isEqualTo("down b PROCESS_DEATH");
     }
 
     @Test
     void restartedProcess_isDownAndUpAgain() throws Exception {
-        Node a = start("a", 1, PATIENT);
-        Node b = start("b", 1, PATIENT);
-        acquaint(a, b);
-        a.heard().await("up b");
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
         b.links().close(false);
-        a.heard().await("down b");
-        Node again = start(identity(b.self().name(), b.self().id()), 1, PATIENT);
-        acquaint(a, again);
-        a.heard().await("up b");
-        again.heard().await("up a");
+        a.events().await("down b");
+        Node again = start(identity(b.self().name(), b.self().id()), 1, LENIENT_SETTINGS);
+        connectAll(a, again);
+        a.events().await("up b");
+        again.events().await("up a");
         assertThat(again.links().send("a", "again".getBytes(UTF_8))).isTrue();
-        assertThat(new String(a.heard().awaitMessage(), UTF_8)).isEqualTo("again");
+        assertThat(new String(a.events().awaitMessage(), UTF_8)).isEqualTo("again");
     }
 
     @Test
     void removedNode_isRefused_andItsNameWithAnotherIdentityIsNot() throws Exception {
-        Node a = start("a", 1, PATIENT);
-        Node b = start("b", 1, PATIENT);
-        acquaint(a, b);
-        a.heard().await("up b");
-        b.heard().await("up a");
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
+        b.events().await("up a");
         a.links().setPeers(List.of(a.self()));
-        assertThat(a.heard().await("down b").line()).isEqualTo("down b REMOVED");
-        assertThat(b.heard().await("down a").line()).isEqualTo("down a SILENCE");
-        Node other = start("b", 1, PATIENT);
-        acquaint(a, other);
-        a.heard().await("up b");
-        other.heard().await("up a");
-        assertThat(b.heard().lines().stream().filter("up a"::equals)).hasSize(1);
+        assertThat(a.events().await("down b").line()).isEqualTo("down b REMOVED");
+        assertThat(b.events().await("down a").line()).isEqualTo("down a SILENCE");
+        Node other = start("b", 1, LENIENT_SETTINGS);
+        connectAll(a, other);
+        a.events().await("up b");
+        other.events().await("up a");
+        assertThat(b.events().lines().stream().filter("up a"::equals)).hasSize(1);
     }
 
     @Test
     void nodeOfAnotherAuthority_isRefusedAndCounted() throws Exception {
-        Node a = start("a", 1, PATIENT);
+        Node a = start("a", 1, LENIENT_SETTINGS);
         UUID id = UUID.randomUUID();
         ClusterIdentity forged =
                 authority().identity(new NodeSubject("demo", "b", id), List.of(), Instant.now());
-        Node b = start(forged, 1, PATIENT);
-        acquaint(a, b);
+        Node b = start(forged, 1, LENIENT_SETTINGS);
+        connectAll(a, b);
         LinksReport report;
         do {
             report = a.links().report().get(60, SECONDS);
         } while (report.refused() < 3);
-        assertThat(a.heard().lines()).isEmpty();
-        assertThat(b.heard().lines()).isEmpty();
+        assertThat(a.events().lines()).isEmpty();
+        assertThat(b.events().lines()).isEmpty();
         assertThat(report.lastRefusal()).isNotEmpty();
     }
 
     @Test
-    void garbageAndSilentConnections_areBoundedAndHarmNobody() throws Exception {
-        Node a = start("a", 1, PATIENT);
-        Node b = start("b", 1, PATIENT);
+    void garbageAndIdleConnections_areBoundedAndHarmless() throws Exception {
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
         InetSocketAddress target = a.seen().addresses().getFirst();
         List<Socket> attackers = new ArrayList<>();
         try {
@@ -181,8 +181,8 @@ class LinksTest {
                     socket.getOutputStream().write(new byte[] {22, 3, 1, 2});
                 }
             }
-            acquaint(a, b);
-            a.heard().await("up b");
+            connectAll(a, b);
+            a.events().await("up b");
             for (Socket socket : attackers) {
                 socket.setSoTimeout(60_000);
                 assertThat(isClosed(socket)).isTrue();
@@ -193,14 +193,14 @@ class LinksTest {
             }
         }
         assertThat(a.links().report().get(60, SECONDS).refused()).isGreaterThanOrEqualTo(250);
-        assertThat(a.heard().lines()).doesNotContain("down b");
+        assertThat(a.events().lines()).doesNotContain("down b");
     }
 
     @Test
-    void payload_ridesOnBeats() throws Exception {
+    void payload_isCarriedByHeartbeats() throws Exception {
         BlockingQueue<String> arrived = new LinkedBlockingQueue<>();
-        BeatPayload sender =
-                new BeatPayload() {
+        HeartbeatPayload sender =
+                new HeartbeatPayload() {
                     private int count;
 
                     @Override
@@ -212,8 +212,8 @@ class LinksTest {
                     @Override
                     public void incoming(String peer, byte[] bytes) {}
                 };
-        BeatPayload receiver =
-                new BeatPayload() {
+        HeartbeatPayload receiver =
+                new HeartbeatPayload() {
                     @Override
                     public byte[] outgoing(String peer) {
                         return new byte[0];
@@ -224,9 +224,9 @@ class LinksTest {
                         arrived.add(new String(bytes, UTF_8));
                     }
                 };
-        Node a = start(identity("a", UUID.randomUUID()), 2, PATIENT, sender);
-        Node b = start(identity("b", UUID.randomUUID()), 2, PATIENT, receiver);
-        acquaint(a, b);
+        Node a = start(identity("a", UUID.randomUUID()), 2, LENIENT_SETTINGS, sender);
+        Node b = start(identity("b", UUID.randomUUID()), 2, LENIENT_SETTINGS, receiver);
+        connectAll(a, b);
         int before = 0;
         for (int i = 0; i < 10; i++) {
             String next = arrived.poll(60, SECONDS);
@@ -238,27 +238,27 @@ class LinksTest {
     }
 
     @Test
-    void oneOfTwoNetworksTakenAway_isALinkOnly() throws Exception {
-        Node a = start("a", 2, PATIENT);
-        Node b = start("b", 2, PATIENT);
-        acquaint(a, b);
-        a.heard().awaitAll("up b", "link b 0 up", "link b 1 up");
-        b.heard().awaitAll("up a", "link a 0 up", "link a 1 up");
+    void removingOneOfTwoNetworks_losesOnlyALink() throws Exception {
+        Node a = start("a", 2, LENIENT_SETTINGS);
+        Node b = start("b", 2, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().awaitAll("up b", "link b 0 up", "link b 1 up");
+        b.events().awaitAll("up a", "link a 0 up", "link a 1 up");
         Peer seen = b.seen();
         var fewer = new Peer(seen.name(), seen.id(), List.of(seen.addresses().getFirst()));
         a.links().setPeers(List.of(a.self(), fewer));
-        assertThat(a.heard().await("link b 1 down").line()).isEqualTo("link b 1 down REMOVED");
-        assertThat(b.heard().await("link a 1 down").line()).isEqualTo("link a 1 down UNHEARD");
+        assertThat(a.events().await("link b 1 down").line()).isEqualTo("link b 1 down REMOVED");
+        assertThat(b.events().await("link a 1 down").line()).isEqualTo("link a 1 down UNHEARD");
         assertThat(a.links().send("b", "still".getBytes(UTF_8))).isTrue();
-        assertThat(new String(b.heard().awaitMessage(), UTF_8)).isEqualTo("still");
+        assertThat(new String(b.events().awaitMessage(), UTF_8)).isEqualTo("still");
     }
 
     @Test
     void failureOfTheListener_endsTheLinks() throws Exception {
-        Node a = start("a", 1, PATIENT);
-        Node b = start("b", 1, PATIENT);
-        acquaint(a, b);
-        a.heard().await("up b");
+        Node a = start("a", 1, LENIENT_SETTINGS);
+        Node b = start("b", 1, LENIENT_SETTINGS);
+        connectAll(a, b);
+        a.events().await("up b");
         LinkListener broken =
                 new LinkListener() {
                     @Override
@@ -273,7 +273,7 @@ class LinksTest {
                     public void message(String peer, byte[] bytes) {}
                 };
         ClusterIdentity c = identity("c", UUID.randomUUID());
-        try (Links links = Links.start(c, PATIENT, broken, BeatPayload.NONE)) {
+        try (Links links = Links.start(c, LENIENT_SETTINGS, broken, HeartbeatPayload.NONE)) {
             var self = new Peer("c", c.subject().id(), loopback(1));
             links.setPeers(List.of(self));
             var seen = new Peer("c", self.id(), links.report().get(60, SECONDS).listening());
@@ -311,7 +311,7 @@ class LinksTest {
     }
 
     /** Makes every node a peer of all the others. */
-    private static void acquaint(Node... all) throws Exception {
+    private static void connectAll(Node... all) throws Exception {
         for (Node node : all) {
             List<Peer> peers = new ArrayList<>();
             for (Node other : all) {
@@ -327,15 +327,15 @@ class LinksTest {
 
     private Node start(ClusterIdentity identity, int networks, LinkSettings settings)
             throws Exception {
-        return start(identity, networks, settings, BeatPayload.NONE);
+        return start(identity, networks, settings, HeartbeatPayload.NONE);
     }
 
     private Node start(
-            ClusterIdentity identity, int networks, LinkSettings settings, BeatPayload payload)
+            ClusterIdentity identity, int networks, LinkSettings settings, HeartbeatPayload payload)
             throws Exception {
-        Heard heard = new Heard();
+        RecordingLinkListener events = new RecordingLinkListener();
         var self = new Peer(identity.name(), identity.subject().id(), loopback(networks));
-        Node node = new Node(self, heard, Links.start(identity, settings, heard, payload));
+        Node node = new Node(self, events, Links.start(identity, settings, events, payload));
         nodes.add(node);
         node.links().setPeers(List.of(self));
         return node;

@@ -15,30 +15,30 @@ class StreamsTest {
 
     @Test
     void frames_areReadAsWritten() throws Exception {
-        List<Frame> frames =
+        List<LinkFrame> frames =
                 List.of(
-                        new Frame.Hello(7, -3, Long.MAX_VALUE),
-                        new Frame.Unheard(),
-                        new Frame.Goodbye());
+                        new LinkFrame.Hello(7, -3, Long.MAX_VALUE),
+                        new LinkFrame.Unheard(),
+                        new LinkFrame.Goodbye());
         ByteBuffer buffer = ByteBuffer.allocate(1000);
-        frames.forEach(frame -> FrameCodec.write(frame, buffer));
+        frames.forEach(frame -> LinkFrameCodec.write(frame, buffer));
         buffer.flip();
-        for (Frame frame : frames) {
-            assertThat(FrameCodec.read(buffer)).isEqualTo(frame);
+        for (LinkFrame frame : frames) {
+            assertThat(LinkFrameCodec.read(buffer)).isEqualTo(frame);
         }
-        assertThat(FrameCodec.read(buffer)).isNull();
-        var beat = new Frame.Beat(true, 1L << 40, 2L << 40, 3, 4, 5, new byte[] {6, 7});
-        FrameCodec.write(beat, buffer.clear());
-        assertThat(FrameCodec.read(buffer.flip())).usingRecursiveComparison().isEqualTo(beat);
+        assertThat(LinkFrameCodec.read(buffer)).isNull();
+        var heartbeat = new LinkFrame.Heartbeat(true, 1L << 40, 2L << 40, 3, 4, 5, new byte[] {6, 7});
+        LinkFrameCodec.write(heartbeat, buffer.clear());
+        assertThat(LinkFrameCodec.read(buffer.flip())).usingRecursiveComparison().isEqualTo(heartbeat);
     }
 
     @Test
     void frameInPieces_isAwaited() throws Exception {
         ByteBuffer whole = ByteBuffer.allocate(100);
-        FrameCodec.write(new Frame.Hello(1, 2, 3), whole);
+        LinkFrameCodec.write(new LinkFrame.Hello(1, 2, 3), whole);
         for (int length = 0; length < whole.position(); length++) {
             ByteBuffer piece = ByteBuffer.wrap(whole.array(), 0, length);
-            assertThat(FrameCodec.read(piece)).isNull();
+            assertThat(LinkFrameCodec.read(piece)).isNull();
             assertThat(piece.position()).isZero();
         }
     }
@@ -47,29 +47,29 @@ class StreamsTest {
     void garbage_isRefusedByItsHead() {
         for (int head : new int[] {0, 0x02000001, 0x03ffffff, 0x01000011, 0x04000001, 0x7f000000}) {
             ByteBuffer garbage = ByteBuffer.allocate(4).putInt(0, head);
-            assertThatThrownBy(() -> FrameCodec.read(garbage))
+            assertThatThrownBy(() -> LinkFrameCodec.read(garbage))
                     .isInstanceOf(LinkProtocolException.class);
         }
         ByteBuffer otherVersion = ByteBuffer.allocate(22).putInt(0, 0x01000012).put(4, (byte) 2);
-        assertThatThrownBy(() -> FrameCodec.read(otherVersion))
+        assertThatThrownBy(() -> LinkFrameCodec.read(otherVersion))
                 .isInstanceOf(LinkProtocolException.class);
     }
 
     @Test
-    void chanceOctets_areNeverAnythingElseThanFramesOrRefused() {
+    void randomBytes_areEitherDecodedOrRefused() {
         Random random = new Random(5);
         for (int i = 0; i < 20_000; i++) {
-            byte[] octets = new byte[random.nextInt(60)];
-            random.nextBytes(octets);
-            if (octets.length > 4) {
-                octets[0] = (byte) random.nextInt(7);
-                octets[1] = 0;
-                octets[2] = 0;
+            byte[] encoded = new byte[random.nextInt(60)];
+            random.nextBytes(encoded);
+            if (encoded.length > 4) {
+                encoded[0] = (byte) random.nextInt(7);
+                encoded[1] = 0;
+                encoded[2] = 0;
             }
-            ByteBuffer buffer = ByteBuffer.wrap(octets);
+            ByteBuffer buffer = ByteBuffer.wrap(encoded);
             try {
-                while (FrameCodec.read(buffer) != null) {
-                    assertThat(buffer.remaining()).isLessThan(octets.length);
+                while (LinkFrameCodec.read(buffer) != null) {
+                    assertThat(buffer.remaining()).isLessThan(encoded.length);
                 }
             } catch (LinkProtocolException refused) {
                 assertThat(refused).hasMessageMatching("(invalid frame of type|invalid hello: protocol version) .*");
@@ -101,13 +101,13 @@ class StreamsTest {
                         assertThat(held - out.confirmed(in.expected())).isEqualTo(out.heldBytes());
                     }
                     case 3 -> {
-                        Frame.Chunk lost = out.take();
+                        LinkFrame.Chunk lost = out.take();
                         if (lost != null) {
                             out.rewind();
                         }
                     }
                     default -> {
-                        Frame.Chunk chunk = out.take();
+                        LinkFrame.Chunk chunk = out.take();
                         if (chunk != null) {
                             in.accept(chunk).map(ByteBuffer::wrap).ifPresent(arrived::add);
                         }
@@ -121,18 +121,18 @@ class StreamsTest {
     }
 
     @Test
-    void gapsAndBoundlessMessages_areRefused() throws Exception {
+    void gapsAndOversizedMessages_areRefused() throws Exception {
         InboundStream in = new InboundStream(LIMIT);
-        byte[] bytes = new byte[Frame.Chunk.MAX_BYTES];
-        assertThatThrownBy(() -> in.accept(new Frame.Chunk(1, true, bytes, 0, 1)))
+        byte[] bytes = new byte[LinkFrame.Chunk.MAX_BYTES];
+        assertThatThrownBy(() -> in.accept(new LinkFrame.Chunk(1, true, bytes, 0, 1)))
                 .isInstanceOf(LinkProtocolException.class);
         for (int i = 0; i < LIMIT / bytes.length; i++) {
-            assertThat(in.accept(new Frame.Chunk(i, false, bytes, 0, bytes.length))).isEmpty();
+            assertThat(in.accept(new LinkFrame.Chunk(i, false, bytes, 0, bytes.length))).isEmpty();
         }
         assertThatThrownBy(
                         () ->
                                 in.accept(
-                                        new Frame.Chunk(
+                                        new LinkFrame.Chunk(
                                                 in.expected(), false, bytes, 0, bytes.length)))
                 .hasMessageContaining("more than");
     }
@@ -157,28 +157,28 @@ class StreamsTest {
     }
 
     @Test
-    void beats_measureRoundTripAndLateness() throws Exception {
-        BeatClock here = new BeatClock(50, 0);
-        BeatClock there = new BeatClock(50, 0);
+    void heartbeats_measureRoundTripAndLateness() throws Exception {
+        HeartbeatTracker here = new HeartbeatTracker(50, 0);
+        HeartbeatTracker there = new HeartbeatTracker(50, 0);
         assertThat(here.roundTripNs()).isEqualTo(-1);
-        there.heard(here.next(true, 1, 0, new byte[0], 1_000_000), 1_200_000);
-        long confirmed = here.heard(there.next(true, 1, 0, new byte[0], 1_205_000), 1_500_000);
+        there.received(here.next(true, 1, 0, new byte[0], 1_000_000), 1_200_000);
+        long confirmed = here.received(there.next(true, 1, 0, new byte[0], 1_205_000), 1_500_000);
         assertThat(confirmed).isEqualTo(1_000_000);
         assertThat(here.roundTripNs()).isEqualTo(495_000);
         assertThat(here.late()).isEqualTo(1);
-        assertThatThrownBy(() -> here.heard(new Frame.Beat(true, 2, 2, 0, 2, 0, new byte[0]), 0))
+        assertThatThrownBy(() -> here.received(new LinkFrame.Heartbeat(true, 2, 2, 0, 2, 0, new byte[0]), 0))
                 .isInstanceOf(LinkProtocolException.class);
-        assertThatThrownBy(() -> here.heard(new Frame.Beat(true, 4, 1, 0, 2, 0, new byte[0]), 0))
+        assertThatThrownBy(() -> here.received(new LinkFrame.Heartbeat(true, 4, 1, 0, 2, 0, new byte[0]), 0))
                 .isInstanceOf(LinkProtocolException.class);
     }
 
     @Test
-    void pace_countsOnlyWhatIsOverItsTolerance() {
-        Pace pace = new Pace(25);
-        assertThat(pace.runs(100, 125)).isZero();
-        assertThat(pace.runs(100, 126)).isEqualTo(26);
-        assertThat(pace.runs(100, 400)).isEqualTo(300);
-        assertThat(pace.stalls()).isEqualTo(2);
-        assertThat(pace.longestNs()).isEqualTo(300);
+    void stallDetector_countsOnlyDelaysOverItsTolerance() {
+        StallDetector stallDetector = new StallDetector(25);
+        assertThat(stallDetector.measure(100, 125)).isZero();
+        assertThat(stallDetector.measure(100, 126)).isEqualTo(26);
+        assertThat(stallDetector.measure(100, 400)).isEqualTo(300);
+        assertThat(stallDetector.stalls()).isEqualTo(2);
+        assertThat(stallDetector.longestNs()).isEqualTo(300);
     }
 }

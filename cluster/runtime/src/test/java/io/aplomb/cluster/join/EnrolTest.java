@@ -46,7 +46,7 @@ class EnrolTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration HOUR = Duration.ofHours(1);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final List<EnrolServer> servers = new ArrayList<>();
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
@@ -59,21 +59,21 @@ class EnrolTest {
     }
 
     @Test
-    void token_makesMachinesKnown_once() throws Exception {
+    void token_authenticatesMachines_onlyOnce() throws Exception {
         EnrolTokens tokens = tokens("two", Map.of());
         EnrolServer two = serve("two", tokens, EnrolTest::status);
         EnrolClient one = client("one");
-        String token = tokens.make(HOUR);
+        String token = tokens.create(HOUR);
         try (EnrolChannel channel = one.authenticate("two", two.address(), token)) {
             assertThat(channel.host()).isEqualTo("two");
-            assertThat(channel.ask(new EnrolRequest.Status(), LIMIT))
+            assertThat(channel.call(new EnrolRequest.Status(), LIMIT))
                     .isEqualTo(new EnrolReply.Status("asked by one", "1", "", false, true));
         }
         try (EnrolChannel channel = one.connect("two", two.address())) {
-            assertThat(channel.ask(new EnrolRequest.Enable(true), LIMIT))
+            assertThat(channel.call(new EnrolRequest.Enable(true), LIMIT))
                     .isEqualTo(new EnrolReply.Refused("not now"));
         }
-        assertThat(folder.resolve("two/enrol.token")).doesNotExist();
+        assertThat(directory.resolve("two/enrol.token")).doesNotExist();
         assertThatThrownBy(() -> client("three").authenticate("two", two.address(), token))
                 .isInstanceOfSatisfying(
                         EnrolException.class,
@@ -83,11 +83,11 @@ class EnrolTest {
     }
 
     @Test
-    void strangers_areToldToAuthenticate() throws Exception {
+    void unknownMachines_mustAuthenticate() throws Exception {
         EnrolServer two = serve("two", tokens("two", Map.of()), EnrolTest::status);
         assertThatThrownBy(() -> client("one").connect("two", two.address()))
                 .hasMessageContaining("pcs host auth two");
-        new KnownHosts(folder.resolve("one")).add("two", fingerprint("two"));
+        new KnownHosts(directory.resolve("one")).add("two", fingerprint("two"));
         assertThatThrownBy(() -> client("one").connect("two", two.address()))
                 .isInstanceOfSatisfying(
                         EnrolException.class,
@@ -103,12 +103,12 @@ class EnrolTest {
         for (String name : List.of("one", "three", "four")) {
             client(name).authenticate("two", two.address(), "a word").close();
         }
-        assertThat(new KnownHosts(folder.resolve("two")).all())
+        assertThat(new KnownHosts(directory.resolve("two")).all())
                 .containsOnlyKeys("one", "three", "four");
     }
 
     @Test
-    void wrongTokens_areLimited_alsoForWhoThenHasTheRightOne() throws Exception {
+    void wrongTokens_triggerARateLimit_thatAlsoBlocksTheRightToken() throws Exception {
         EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         EnrolServer two = serve("two", tokens, EnrolTest::status);
         EnrolClient one = client("one");
@@ -123,8 +123,8 @@ class EnrolTest {
         }
         assertThatThrownBy(() -> one.authenticate("two", two.address(), "a word"))
                 .hasMessageContaining("wait a minute");
-        assertThat(new KnownHosts(folder.resolve("two")).all()).isEmpty();
-        assertThat(new KnownHosts(folder.resolve("one")).all()).isEmpty();
+        assertThat(new KnownHosts(directory.resolve("two")).all()).isEmpty();
+        assertThat(new KnownHosts(directory.resolve("one")).all()).isEmpty();
     }
 
     @Test
@@ -146,23 +146,23 @@ class EnrolTest {
     void machineInTheMiddle_gainsNothing() throws Exception {
         EnrolTokens tokens = tokens("two", Map.of());
         EnrolServer two = serve("two", tokens, EnrolTest::status);
-        String token = tokens.make(HOUR);
+        String token = tokens.create(HOUR);
         try (MachineInTheMiddle middle =
-                new MachineInTheMiddle(folder.resolve("m"), two.address())) {
+                new MachineInTheMiddle(directory.resolve("m"), two.address())) {
             assertThatThrownBy(() -> client("one").authenticate("two", middle.address(), token))
                     .isInstanceOf(IOException.class);
         }
-        assertThat(new KnownHosts(folder.resolve("one")).all()).isEmpty();
-        assertThat(new KnownHosts(folder.resolve("two")).all()).isEmpty();
+        assertThat(new KnownHosts(directory.resolve("one")).all()).isEmpty();
+        assertThat(new KnownHosts(directory.resolve("two")).all()).isEmpty();
         // the token was not consumed
         client("one").authenticate("two", two.address(), token).close();
     }
 
     @Test
-    void oldToken_isOfNoUse() throws Exception {
+    void expiredToken_isRejected() throws Exception {
         EnrolTokens tokens = tokens("two", Map.of());
         EnrolServer two = serve("two", tokens, EnrolTest::status);
-        String token = tokens.make(HOUR);
+        String token = tokens.create(HOUR);
         now = now.plus(HOUR);
         assertThatThrownBy(() -> client("one").authenticate("two", two.address(), token))
                 .hasMessageContaining("expired");
@@ -175,7 +175,7 @@ class EnrolTest {
         EnrolHandler member =
                 new EnrolHandler() {
                     @Override
-                    public EnrolReply answer(EnrolRequest request, String host) {
+                    public EnrolReply handle(EnrolRequest request, String host) {
                         return request instanceof EnrolRequest.Join
                                 ? new EnrolReply.Done()
                                 : new EnrolReply.Refused("only joins");
@@ -186,9 +186,9 @@ class EnrolTest {
                             throws IOException {
                         var key =
                                 (EnrolReply.Key)
-                                        machine.ask(new EnrolRequest.NewKey(join.node()), LIMIT);
+                                        machine.call(new EnrolRequest.NewKey(join.node()), LIMIT);
                         answers.add(
-                                machine.ask(prepare(authority, join.node(), key.request()), LIMIT));
+                                machine.call(prepare(authority, join.node(), key.request()), LIMIT));
                     }
                 };
         EnrolTokens tokens = tokens("member", Map.of());
@@ -196,7 +196,7 @@ class EnrolTest {
         EnrolClient fresh = client("fresh");
         BlockingQueue<ClusterIdentity> identities = new LinkedBlockingQueue<>();
         try (EnrolChannel channel =
-                fresh.authenticate("member", server.address(), tokens.make(HOUR))) {
+                fresh.authenticate("member", server.address(), tokens.create(HOUR))) {
             EnrolReply reply =
                     fresh.join(
                             channel,
@@ -238,7 +238,7 @@ class EnrolTest {
         }
 
         @Override
-        public EnrolReply answer(EnrolRequest request, String host) {
+        public EnrolReply handle(EnrolRequest request, String host) {
             try {
                 return switch (request) {
                     case EnrolRequest.NewKey(String node) ->
@@ -260,7 +260,7 @@ class EnrolTest {
     }
 
     @Test
-    void garbageAndSilence_holdNobodyUp() throws Exception {
+    void garbageAndIdleConnections_doNotBlockOtherClients() throws Exception {
         EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         EnrolServer two = serve("two", tokens, EnrolTest::status);
         List<Socket> attackers = new ArrayList<>();
@@ -285,14 +285,14 @@ class EnrolTest {
     }
 
     @Test
-    void tokens_areShownInTheirOrder() throws Exception {
+    void outgoingTokens_followTheirPrecedence() throws Exception {
         EnrolTokens plain = tokens("one", Map.of());
         EnrolTokens variable = tokens("one", Map.of("APLOMB_TOKEN", "variable"));
         assertThat(plain.outgoing(Optional.empty(), "two")).isEmpty();
-        Files.writeString(folder.resolve("provisioned"), "# for all\nprovisioned\n");
+        Files.writeString(directory.resolve("provisioned"), "# for all\nprovisioned\n");
         assertThat(plain.outgoing(Optional.empty(), "two")).contains("provisioned");
-        Files.createDirectories(folder.resolve("one"));
-        Files.writeString(folder.resolve("one/tokens"), "* any\nthree of three\n");
+        Files.createDirectories(directory.resolve("one"));
+        Files.writeString(directory.resolve("one/tokens"), "* any\nthree of three\n");
         assertThat(plain.outgoing(Optional.empty(), "two")).contains("any");
         assertThat(plain.outgoing(Optional.empty(), "three")).contains("of three");
         assertThat(variable.outgoing(Optional.empty(), "three")).contains("variable");
@@ -300,17 +300,17 @@ class EnrolTest {
     }
 
     @Test
-    void tokenFile_isItsOwnersAlone() throws Exception {
-        tokens("one", Map.of()).make(HOUR);
+    void tokenFile_isAccessibleOnlyToItsOwner() throws Exception {
+        tokens("one", Map.of()).create(HOUR);
         assertThat(
                         PosixFilePermissions.toString(
-                                Files.getPosixFilePermissions(folder.resolve("one/enrol.token"))))
+                                Files.getPosixFilePermissions(directory.resolve("one/enrol.token"))))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void machinesIntroduced_replaceNoneThatIsKnown() throws Exception {
-        KnownHosts hosts = new KnownHosts(folder);
+    void introducedHosts_doNotReplaceKnownOnes() throws Exception {
+        KnownHosts hosts = new KnownHosts(directory);
         hosts.add("n1", "own");
         hosts.addNew(Map.of("n1", "other", "n2", "new", "n3", "two\nn4 lines"));
         assertThat(hosts.all())
@@ -318,7 +318,7 @@ class EnrolTest {
     }
 
     @Test
-    void messages_areReadAsWritten_andNothingElse() throws Exception {
+    void messages_roundTrip_andMalformedOnesAreRejected() throws Exception {
         List<EnrolRequest> requests =
                 List.of(
                         new EnrolRequest.Status(),
@@ -331,13 +331,13 @@ class EnrolTest {
                         new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd")),
                         new EnrolRequest.Join("n", List.of("::1"), 1, 2));
         for (EnrolRequest request : requests) {
-            byte[] octets = EnrolCodec.encode(request);
-            assertThat(EnrolCodec.request(octets)).isEqualTo(request);
-            for (int length = 0; length < octets.length; length++) {
-                byte[] cut = java.util.Arrays.copyOf(octets, length);
+            byte[] bytes = EnrolCodec.encode(request);
+            assertThat(EnrolCodec.request(bytes)).isEqualTo(request);
+            for (int length = 0; length < bytes.length; length++) {
+                byte[] cut = java.util.Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> EnrolCodec.request(cut)).isInstanceOf(IOException.class);
             }
-            byte[] more = java.util.Arrays.copyOf(octets, octets.length + 1);
+            byte[] more = java.util.Arrays.copyOf(bytes, bytes.length + 1);
             assertThatThrownBy(() -> EnrolCodec.request(more)).isInstanceOf(IOException.class);
         }
         for (EnrolReply reply :
@@ -369,17 +369,17 @@ class EnrolTest {
     }
 
     private String fingerprint(String name) throws IOException {
-        return io.aplomb.cluster.pki.HostIdentity.of(folder.resolve(name)).fingerprint();
+        return io.aplomb.cluster.pki.HostIdentity.of(directory.resolve(name)).fingerprint();
     }
 
     private EnrolClient client(String name) throws IOException {
-        return new EnrolClient(name, folder.resolve(name));
+        return new EnrolClient(name, directory.resolve(name));
     }
 
     private EnrolTokens tokens(String name, Map<String, String> environment) {
         InstantSource clock = () -> now;
         return new EnrolTokens(
-                folder.resolve(name), folder.resolve("provisioned"), environment, clock);
+                directory.resolve(name), directory.resolve("provisioned"), environment, clock);
     }
 
     private EnrolServer serve(String name, EnrolTokens tokens, EnrolHandler handler)
@@ -387,7 +387,7 @@ class EnrolTest {
         EnrolServer server =
                 EnrolServer.start(
                         name,
-                        folder.resolve(name),
+                        directory.resolve(name),
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         tokens,
                         handler);

@@ -13,35 +13,35 @@ import org.junit.jupiter.api.Test;
 
 class ControlLoopTest {
     /** Returns the error that terminates a loop with the given polling function. */
-    private static Throwable defect(Supplier<List<Input>> look) throws Exception {
-        CompletableFuture<Throwable> defect = new CompletableFuture<>();
+    private static Throwable fatalError(Supplier<List<Input>> poll) throws Exception {
+        CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
         Controller controller = new Controller("n1", "1", Map.of(), System.nanoTime());
         try (ControlLoop loop =
-                new ControlLoop("n1", controller, look, _ -> {}, defect::complete)) {
+                new ControlLoop("n1", controller, poll, _ -> {}, fatalError::complete)) {
             loop.start();
-            return defect.get(60, TimeUnit.SECONDS);
+            return fatalError.get(60, TimeUnit.SECONDS);
         }
     }
 
     @Test
-    void fault_ofALook_isTold() throws Exception {
-        Throwable told =
-                defect(
+    void pollingFailure_isReported() throws Exception {
+        Throwable reported =
+                fatalError(
                         () -> {
                             throw new IllegalStateException("a look");
                         });
 
-        assertThat(told).hasMessage("a look");
+        assertThat(reported).hasMessage("a look");
     }
 
     @Test
-    void memory_thatIsShort_isTold() throws Exception {
-        Throwable told =
-                defect(
+    void outOfMemory_isReported() throws Exception {
+        Throwable reported =
+                fatalError(
                         () -> {
                             throw new OutOfMemoryError("no thread can be started");
                         });
 
-        assertThat(told).isInstanceOf(OutOfMemoryError.class);
+        assertThat(reported).isInstanceOf(OutOfMemoryError.class);
     }
 }

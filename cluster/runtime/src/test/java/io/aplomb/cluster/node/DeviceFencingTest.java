@@ -35,14 +35,14 @@ class DeviceFencingTest {
             esac
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void configuredDevice_fences_andAStartedOneIsKnown() throws Exception {
-        Path agent = folder.resolve("fence_test");
-        Files.writeString(agent, AGENT.replace("FOLDER", folder.toString()));
+        Path agent = directory.resolve("fence_test");
+        Files.writeString(agent, AGENT.replace("FOLDER", directory.toString()));
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
-        try (DeviceFencing fencing = new DeviceFencing("n9", new FenceAgents(List.of(folder)))) {
+        try (DeviceFencing fencing = new DeviceFencing("n9", new FenceAgents(List.of(directory)))) {
             fencing.configuration(state());
             FencingRecord record =
                     fencing.fence("n1", "reboot", LIMIT_MS, 0).get(LIMIT_S, TimeUnit.SECONDS);
@@ -58,7 +58,7 @@ class DeviceFencingTest {
             assertThat(fencing.isRegistered("power")).isTrue();
             fencing.unregister("power");
             assertThat(fencing.isRegistered("power")).isFalse();
-            assertThat(Files.readAllLines(folder.resolve("calls")))
+            assertThat(Files.readAllLines(directory.resolve("calls")))
                     .containsExactly("action=off ip=a nodename=n1 plug=7 ", "action=monitor ip=b ");
         }
     }

@@ -15,7 +15,7 @@ class LeaseFileTest {
     @TempDir private Path state;
 
     @Test
-    void longerTime_isOnTheDisk_beforeItIsUsed() {
+    void longerDuration_isPersistedBeforeUse() {
         LeaseFile file = new LeaseFile(state, 0);
 
         assertThat(file.use(5000, S)).isEqualTo(5000);
@@ -24,32 +24,32 @@ class LeaseFileTest {
     }
 
     @Test
-    void longerTime_thatTheDiskDoesNotTake_isNotUsed() throws IOException {
-        Path noFolder = Files.createFile(state.resolve("full"));
-        LeaseFile file = new LeaseFile(noFolder, 0);
+    void longerDuration_thatCannotBePersisted_isNotUsed() throws IOException {
+        Path noDirectory = Files.createFile(state.resolve("full"));
+        LeaseFile file = new LeaseFile(noDirectory, 0);
 
         assertThat(file.use(5000, S)).isEqualTo(300);
-        Files.delete(noFolder);
+        Files.delete(noDirectory);
         assertThat(file.use(5000, 2 * S)).isEqualTo(5000);
     }
 
     @Test
-    void shorterTime_isForgotten_onlyWhenTheLongerVoicesAreOver() {
+    void shorterDuration_isPersistedOnlyAfterLongerGrantsExpire() {
         LeaseFile file = new LeaseFile(state, 0);
         int _ = file.use(5000, S);
         assertThat(file.use(1000, 10 * S)).isEqualTo(1000);
-        file.look(15 * S);
+        file.poll(15 * S);
         assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(5000);
 
-        file.look(15 * S + 1);
+        file.poll(15 * S + 1);
         assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(1000);
         assertThat(file.use(300, 20 * S)).isEqualTo(300);
-        file.look(22 * S);
+        file.poll(22 * S);
         assertThat(state.resolve("lease")).doesNotExist();
     }
 
     @Test
-    void damagedFile_standsForTheLongestThereMayBe() throws IOException {
+    void damagedFile_impliesTheMaximumDuration() throws IOException {
         Files.writeString(state.resolve("lease"), "\0\0\0\0");
 
         assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(30_000);

@@ -14,7 +14,7 @@ import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.cluster.store.Store;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -77,7 +77,7 @@ class LiveNodeTest {
     }
 
     private ClusterNode start(String name) throws IOException {
-        return new SupervisedNode(directory.resolve(name), NodeSettings.usual(Path.of("aplomb")));
+        return new SupervisedNode(directory.resolve(name), NodeSettings.defaults(Path.of("aplomb")));
     }
 
     private static Element element(String name, Map<String, String> attributes, Element... inside) {
@@ -85,10 +85,10 @@ class LiveNodeTest {
     }
 
     @Test
-    void cluster_ofThree_startsAResourceOnce_andStopsInOrder() throws Exception {
+    void cluster_ofThree_startsAResourceOnce_andStopsGracefully() throws Exception {
         List<ClusterNode> nodes = started(3);
         ClusterNode first = nodes.getFirst();
-        ClusterState state = settled(first);
+        ClusterState state = currentState(first);
         Element dummy =
                 element(
                         "primitive",
@@ -125,18 +125,18 @@ class LiveNodeTest {
                                         configuration, state.version(), "test", "a resource", 0))
                         .get(60, TimeUnit.SECONDS);
         assertThat(reply).isInstanceOf(Reply.Accepted.class);
-        assertThat(first.idle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
+        assertThat(first.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         for (ClusterNode node : nodes) {
             assertThat(node.stop(Duration.ofSeconds(60)))
-                    .as("%s%n%s", node.self(), story(nodes))
+                    .as("%s%n%s", node.self(), eventLog(nodes))
                     .isTrue();
         }
     }
 
     @Test
-    void properties_ofLeasesAndWatchdogs_areTakenOverByTheRunningNode() throws Exception {
+    void leaseAndWatchdogProperties_areAppliedToTheRunningNode() throws Exception {
         ClusterNode node = started(1).getFirst();
-        ClusterState before = settled(node);
+        ClusterState before = currentState(node);
         Path dog = Files.createFile(directory.resolve("dog"));
         Reply _ = set(node, before, Map.of("watchdog-device", dog.toString(), "lease-time", "2s"));
 
@@ -146,7 +146,7 @@ class LiveNodeTest {
         Reply refused =
                 set(node, before, Map.of("beat-interval", "100ms", "beat-silence", "500ms"));
 
-        assertThat(((Reply.Refused) refused).why()).contains("lease-time (300ms)");
+        assertThat(((Reply.Refused) refused).reason()).contains("lease-time (300ms)");
         Reply _ = set(node, before, Map.of());
         await(node, state -> "false".equals(state.property("have-watchdog")));
         assertThat(Files.readString(dog)).matches("\\.+V");
@@ -154,16 +154,16 @@ class LiveNodeTest {
     }
 
     @Test
-    void majority_thatIsGoneForGood_isDoneWithout_andWhoReturnsGetsItsVoteBack() throws Exception {
+    void lostMajority_isRecoveredFrom_andAReturningNodeRegainsItsVote() throws Exception {
         List<ClusterNode> nodes = started(3);
-        ClusterState before = settled(nodes.getFirst());
+        ClusterState before = currentState(nodes.getFirst());
         Reply _ = set(nodes.getFirst(), before, Map.of("stonith-enabled", "false"));
         for (ClusterNode node : nodes.reversed()) {
             // Without a majority the stop may not be graceful, as in a cluster that has fallen
             // apart.
             boolean _ = node.stop(Duration.ofSeconds(2));
         }
-        LiveNodes machines = new LiveNodes(NodeSettings.usual(Path.of("aplomb")));
+        LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
         Path state = directory.resolve("node1");
         List<Member> members = before.membership().members();
         assertThatThrownBy(() -> machines.recover(state, before.membership()))
@@ -182,13 +182,13 @@ class LiveNodeTest {
     }
 
     @Test
-    void survivor_ofARecovery_beginsAnewByItself() throws Exception {
+    void survivor_ofARecovery_reinitializesAutomatically() throws Exception {
         List<ClusterNode> nodes = started(4);
-        ClusterState before = settled(nodes.getFirst());
+        ClusterState before = currentState(nodes.getFirst());
         for (ClusterNode node : nodes.reversed()) {
             boolean _ = node.stop(Duration.ofSeconds(2));
         }
-        LiveNodes machines = new LiveNodes(NodeSettings.usual(Path.of("aplomb")));
+        LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
         List<Member> left = before.membership().members().subList(0, 2);
         machines.recover(directory.resolve("node1"), with(before.membership(), left));
         ClusterNode first = machines.start(directory.resolve("node1"));
@@ -202,10 +202,10 @@ class LiveNodeTest {
     }
 
     @Test
-    void certificates_thatAreOver_areRenewedAtTheStart() throws Exception {
+    void expiredCertificates_areRenewedAtStartup() throws Exception {
         List<ClusterNode> nodes = started(2, Instant.now().minus(Duration.ofDays(3 * 365)));
 
-        assertThat(settled(nodes.getFirst()).membership().members()).hasSize(2);
+        assertThat(currentState(nodes.getFirst()).membership().members()).hasSize(2);
         for (String name : List.of("node1", "node2")) {
             assertThat(
                             ClusterIdentity.load(directory.resolve(name))
@@ -221,7 +221,7 @@ class LiveNodeTest {
     }
 
     @Test
-    void node_whoseStoreDoesNotStart_isNotThereForTheOthers() throws Exception {
+    void node_whoseStoreDoesNotStart_isDownForTheOthers() throws Exception {
         Member member = setUp(1, Instant.now()).getFirst();
         InetAddress here = InetAddress.getLoopbackAddress();
         try (ServerSocket _ = new ServerSocket(member.storePort(), 1, here)) {
@@ -238,7 +238,7 @@ class LiveNodeTest {
     @Test
     void node_whoseStoreIsGone_doesNotVoteAgain() throws Exception {
         ClusterNode node = started(1).getFirst();
-        ClusterState _ = settled(node);
+        ClusterState _ = currentState(node);
         assertThat(node.stop(Duration.ofSeconds(60))).isTrue();
         Path store = directory.resolve("node1/store");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(store)))
@@ -251,10 +251,10 @@ class LiveNodeTest {
     }
 
     @Test
-    void node_thatEndedWhileItWentOnAlone_goesOnAlone() throws Exception {
+    void node_thatCrashedWhileContinuingAlone_continuesAlone() throws Exception {
         List<ClusterNode> nodes = started(2);
         ClusterNode survivor = nodes.getFirst();
-        Membership both = settled(survivor).membership();
+        Membership both = currentState(survivor).membership();
         boolean _ = nodes.getLast().stop(Duration.ofSeconds(2));
         await(survivor, now -> now.membership().generation() > 1 && now.isUp("node1"));
         assertThat(survivor.stop(Duration.ofSeconds(60))).isTrue();
@@ -268,32 +268,32 @@ class LiveNodeTest {
     }
 
     @Test
-    void stop_whileTheStoreIsMadeAnew_waitsForItAndClosesIt() throws Exception {
+    void stop_whileTheStoreIsRebuilt_waitsForItAndClosesIt() throws Exception {
         List<ClusterNode> nodes = started(2);
         ClusterNode survivor = nodes.getFirst();
         await(survivor, now -> now.isUp("node1") && now.isUp("node2"));
         int port = survivor.state().membership().members().getFirst().storePort();
         NodeFiles files = new NodeFiles(directory.resolve("node1"));
-        Patience.Probe alone = () -> files.membership().orElseThrow().generation() > 1;
+        Polling.Probe alone = () -> files.membership().orElseThrow().generation() > 1;
         Thread leaving =
                 Thread.ofVirtual().start(() -> nodes.getLast().stop(Duration.ofSeconds(60)));
-        Patience.await(
+        Polling.await(
                 "the old store closed",
                 1,
                 () -> Ports.isFree(port) || alone.holds(),
-                () -> story(nodes));
+                () -> eventLog(nodes));
 
         boolean _ = survivor.stop(Duration.ZERO);
 
         assertThat(alone.holds()).as("the new generation is on the disk").isTrue();
         assertThat(Ports.isFree(port)).as("no store listens").isTrue();
-        Patience.join(leaving);
+        Polling.join(leaving);
     }
 
     @Test
-    void stop_whoseCallerIsGone_leavesNothingRunning() throws Exception {
+    void stop_whoseCallerIsInterrupted_leavesNothingRunning() throws Exception {
         ClusterNode node = started(1).getFirst();
-        ClusterState state = settled(node);
+        ClusterState state = currentState(node);
         Element sleeper =
                 element(
                         "primitive",
@@ -319,15 +319,15 @@ class LiveNodeTest {
         Reply _ =
                 node.submit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0))
                         .get(60, TimeUnit.SECONDS);
-        assertThat(node.idle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
+        assertThat(node.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         Path process = directory.resolve("node1/run/aplomb-process/sleeper.pid");
         assertThat(process).exists();
 
         Thread.currentThread().interrupt();
-        boolean inOrder = node.stop(Duration.ofSeconds(60));
+        boolean graceful = node.stop(Duration.ofSeconds(60));
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(inOrder).isTrue();
+        assertThat(graceful).isTrue();
         assertThat(process).doesNotExist();
     }
 
@@ -369,28 +369,28 @@ class LiveNodeTest {
     /** Waits for a condition. Each check waits for the store. */
     private static void await(ClusterNode node, Predicate<ClusterState> wanted) throws Exception {
         long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!wanted.test(settled(node))) {
+        while (!wanted.test(currentState(node))) {
             assertThat(System.nanoTime()).as("%s", node.view()).isLessThan(limitNs);
         }
     }
 
-    private static String story(List<ClusterNode> nodes) {
-        StringBuilder story = new StringBuilder();
+    private static String eventLog(List<ClusterNode> nodes) {
+        StringBuilder eventLog = new StringBuilder();
         for (ClusterNode node : nodes) {
-            story.append("== ").append(node.self()).append('\n');
+            eventLog.append("== ").append(node.self()).append('\n');
             for (NodeEvent event : node.view().events()) {
-                story.append(event).append('\n');
+                eventLog.append(event).append('\n');
             }
         }
-        return story.toString();
+        return eventLog.toString();
     }
 
     /** Returns the current state, retrying because a store that is being rebuilt briefly refuses requests. */
-    private static ClusterState settled(ClusterNode node) throws Exception {
+    private static ClusterState currentState(ClusterNode node) throws Exception {
         long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(100);
         while (true) {
             try {
-                return node.settled().get(60, TimeUnit.SECONDS);
+                return node.currentState().get(60, TimeUnit.SECONDS);
             } catch (java.util.concurrent.ExecutionException notYet) {
                 if (System.nanoTime() - limitNs > 0) {
                     throw notYet;

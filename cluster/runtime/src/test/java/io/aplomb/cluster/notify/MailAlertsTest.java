@@ -1,12 +1,12 @@
 package io.aplomb.cluster.notify;
 
-import static io.aplomb.cluster.notify.ToldCluster.alert;
-import static io.aplomb.cluster.notify.ToldCluster.pairs;
-import static io.aplomb.cluster.notify.ToldCluster.recipient;
+import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
+import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
+import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
-import io.aplomb.testkit.MailServer;
+import io.aplomb.testkit.FakeSmtpServer;
 import jakarta.mail.internet.MimeUtility;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class MailAlertsTest {
     @TempDir Path directory;
 
-    private static Element mail(MailServer server, String... more) {
+    private static Element mail(FakeSmtpServer server, String... more) {
         List<String> options =
                 new ArrayList<>(
                         List.of(
@@ -41,9 +41,9 @@ class MailAlertsTest {
     }
 
     @Test
-    void alarm_arrives_andSoDoesTheStory() throws Exception {
-        try (MailServer server = new MailServer();
-                ToldCluster cluster = new ToldCluster(mail(server))) {
+    void alarm_andItsFollowUp_areDelivered() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
+                AlertClusterFixture cluster = new AlertClusterFixture(mail(server))) {
             cluster.lost(cluster.upAnd("n3"));
             assertThat(server.next()).anyMatch(line -> line.startsWith("Subject: [shop] notice"));
             assertThat(server.next())
@@ -61,55 +61,55 @@ class MailAlertsTest {
             assertThat(server.next())
                     .contains("X-Aplomb-Status: recovered")
                     .anyMatch(line -> line.contains("  node n3 is back online, after "));
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
             assertThat(server.isEmpty()).isTrue();
         }
     }
 
     @Test
-    void french_whereItIsAskedFor() throws Exception {
-        try (MailServer server = new MailServer();
-                ToldCluster cluster = new ToldCluster(mail(server, "lang", "fr"))) {
+    void french_isUsedWhenConfigured() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
+                AlertClusterFixture cluster = new AlertClusterFixture(mail(server, "lang", "fr"))) {
             cluster.lost(cluster.upAnd("n3"));
             server.next();
-            List<String> said = server.next();
+            List<String> transcript = server.next();
             String subject =
-                    said.stream().filter(line -> line.startsWith("Subject:")).findFirst().get();
+                    transcript.stream().filter(line -> line.startsWith("Subject:")).findFirst().get();
             assertThat(MimeUtility.decodeText(MimeUtility.unfold(subject)))
                     .contains("[shop] ALERTE : le nœud n3 est perdu");
         }
     }
 
     @Test
-    void server_thatHasNoTime_isTriedAgain() throws Exception {
-        try (MailServer server = new MailServer()) {
-            server.beBusy(2);
-            try (ToldCluster cluster = new ToldCluster(mail(server))) {
+    void busyServer_isRetried() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer()) {
+            server.rejectAsBusy(2);
+            try (AlertClusterFixture cluster = new AlertClusterFixture(mail(server))) {
                 cluster.up("n3");
-                server.awaitTurnedAway();
-                server.awaitTurnedAway();
+                server.awaitRejection();
+                server.awaitRejection();
                 assertThat(server.next()).contains("X-Aplomb-Status: notice");
             }
         }
     }
 
     @Test
-    void server_thatIsDead_keepsNothingBackForEver() throws Exception {
-        MailServer dead = new MailServer();
+    void deadServer_doesNotBlockAlertsForever() throws Exception {
+        FakeSmtpServer dead = new FakeSmtpServer();
         dead.close();
-        try (ToldCluster cluster = new ToldCluster(mail(dead, "retries", "1"))) {
+        try (AlertClusterFixture cluster = new AlertClusterFixture(mail(dead, "retries", "1"))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
         }
     }
 
     @Test
-    void user_logsIn_withThePasswordOfAFile() throws Exception {
+    void user_logsIn_withThePasswordFromAFile() throws Exception {
         Path file = Files.writeString(directory.resolve("password"), "secret\n");
-        try (MailServer server = new MailServer()) {
+        try (FakeSmtpServer server = new FakeSmtpServer()) {
             server.offer("AUTH PLAIN");
-            try (ToldCluster cluster =
-                    new ToldCluster(
+            try (AlertClusterFixture cluster =
+                    new AlertClusterFixture(
                             mail(
                                     server,
                                     "user",
@@ -129,12 +129,12 @@ class MailAlertsTest {
     }
 
     @Test
-    void whoLogsIn_doesSoOverTlsOnly_unlessToldOtherwise() throws Exception {
+    void login_requiresTls_unlessConfiguredOtherwise() throws Exception {
         Path file = Files.writeString(directory.resolve("password"), "secret\n");
-        try (MailServer server = new MailServer()) {
+        try (FakeSmtpServer server = new FakeSmtpServer()) {
             server.offer("AUTH PLAIN");
-            try (ToldCluster cluster =
-                    new ToldCluster(
+            try (AlertClusterFixture cluster =
+                    new AlertClusterFixture(
                             mail(
                                     server,
                                     "user",
@@ -144,7 +144,7 @@ class MailAlertsTest {
                                     "retries",
                                     "0"))) {
                 cluster.up("n3");
-                cluster.awaitTold("a/r");
+                cluster.awaitDelivered("a/r");
                 assertThat(server.isEmpty()).isTrue();
             }
         }

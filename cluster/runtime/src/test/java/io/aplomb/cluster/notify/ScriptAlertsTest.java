@@ -1,8 +1,8 @@
 package io.aplomb.cluster.notify;
 
-import static io.aplomb.cluster.notify.ToldCluster.alert;
-import static io.aplomb.cluster.notify.ToldCluster.pairs;
-import static io.aplomb.cluster.notify.ToldCluster.recipient;
+import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
+import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
+import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -37,11 +37,11 @@ class ScriptAlertsTest {
     }
 
     @Test
-    void sampleOfPacemaker_writesWhatItWritesThere() throws Exception {
+    void pacemakersSampleScript_producesTheSameOutput() throws Exception {
         Assumptions.assumeTrue(Files.isReadable(SAMPLE), "it comes with Pacemaker");
         Path script = executable(Files.copy(SAMPLE, directory.resolve("alert_file.sh")));
-        try (ToldCluster cluster =
-                new ToldCluster(
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(
                         alert(
                                 script.toString(),
                                 pairs("meta_attributes", "timestamp-format", "T"),
@@ -50,7 +50,7 @@ class ScriptAlertsTest {
             cluster.operated("n3", "vip", "start", 0);
             cluster.operated("n3", "vip", "monitor", 7);
             cluster.lost("n3");
-            cluster.awaitTold("a/file");
+            cluster.awaitDelivered("a/file");
         }
 
         assertThat(output())
@@ -74,8 +74,8 @@ class ScriptAlertsTest {
                         "  env | grep -c '^JAVA_HOME' ; } >> "
                                 + output()
                                 + ".$CRM_alert_recipient");
-        try (ToldCluster cluster =
-                new ToldCluster(
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(
                         alert(
                                 script.toString(),
                                 pairs("instance_attributes", "colour", "blue"),
@@ -85,8 +85,8 @@ class ScriptAlertsTest {
                                         "second",
                                         pairs("instance_attributes", "colour", "red"))))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r1");
-            cluster.awaitTold("a/r2");
+            cluster.awaitDelivered("a/r1");
+            cluster.awaitDelivered("a/r2");
         }
 
         assertThat(Path.of(output() + ".first"))
@@ -98,7 +98,7 @@ class ScriptAlertsTest {
     }
 
     @Test
-    void script_thatTakesTooLong_isKilledWithWhatItStarted_andTheNextEventIsTold()
+    void script_thatTimesOut_isKilledWithItsDescendants_andTheNextEventIsDelivered()
             throws Exception {
         Path script =
                 script(
@@ -106,12 +106,12 @@ class ScriptAlertsTest {
                         "[ $CRM_alert_desc = lost ] || { sleep 600 & echo $! > "
                                 + output()
                                 + ".pid; wait; }");
-        try (ToldCluster cluster =
-                new ToldCluster(
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(
                         alert(script.toString(), pairs("meta_attributes", "timeout", "500ms")))) {
             cluster.up("n3");
             cluster.lost("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
         }
 
         assertThat(output()).content().isEqualTo("member\nlost\n");
@@ -120,50 +120,50 @@ class ScriptAlertsTest {
     }
 
     @Test
-    void script_thatIsNotThereOrFails_keepsNothingBack() throws Exception {
-        try (ToldCluster cluster = new ToldCluster(alert(directory.resolve("none").toString()))) {
+    void missingOrFailingScript_doesNotBlockLaterAlerts() throws Exception {
+        try (AlertClusterFixture cluster = new AlertClusterFixture(alert(directory.resolve("none").toString()))) {
             cluster.up("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
         }
         Path script = script("echo why; exit 3");
-        try (ToldCluster cluster = new ToldCluster(alert(script.toString()))) {
+        try (AlertClusterFixture cluster = new AlertClusterFixture(alert(script.toString()))) {
             cluster.up("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
         }
     }
 
     @Test
-    void newLeader_tellsNothingThatWasTold() throws Exception {
+    void newLeader_doesNotRepeatDeliveredAlerts() throws Exception {
         Path script = script("echo $CRM_alert_desc >> " + output());
-        try (ToldCluster cluster = new ToldCluster(alert(script.toString()))) {
+        try (AlertClusterFixture cluster = new AlertClusterFixture(alert(script.toString()))) {
             cluster.up("n3");
-            cluster.awaitTold("a");
-            cluster.change();
+            cluster.awaitDelivered("a");
+            cluster.changeLeader();
             cluster.lost("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
         }
 
         assertThat(output()).content().isEqualTo("member\nlost\n");
     }
 
     @Test
-    void script_groupedByCause_isToldOnceForAllThatCameOfIt() throws Exception {
+    void script_groupedByCause_runsOncePerIncident() throws Exception {
         Path script =
                 script(
                         "echo \"$APLOMB_alert_status $CRM_alert_kind $CRM_alert_desc\" >> "
                                 + output());
-        try (ToldCluster cluster =
-                new ToldCluster(
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(
                         alert(
                                 script.toString(),
                                 pairs("meta_attributes", "group-by-cause", "true")))) {
             cluster.up("n3");
             cluster.operated("n3", "vip", "start", 0);
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
             cluster.lost("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
             cluster.up("n3");
-            cluster.awaitTold("a");
+            cluster.awaitDelivered("a");
         }
 
         assertThat(output())

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.notify;
 
-import static io.aplomb.cluster.notify.ToldCluster.alert;
-import static io.aplomb.cluster.notify.ToldCluster.pairs;
-import static io.aplomb.cluster.notify.ToldCluster.recipient;
+import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
+import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
+import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -137,8 +137,8 @@ class TrapAlertsTest {
     @Test
     void failure_isATrapOfPacemakersMib() throws Exception {
         try (Receiver receiver = new Receiver();
-                ToldCluster cluster =
-                        new ToldCluster(
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
                                 alert(
                                         "aplomb:snmp",
                                         pairs("instance_attributes", "community", "ops"),
@@ -179,27 +179,27 @@ class TrapAlertsTest {
     }
 
     @Test
-    void inform_isAnswered_andSoIsKnownToHaveArrived() throws Exception {
+    void inform_isAcknowledged() throws Exception {
         try (Receiver receiver = new Receiver();
-                ToldCluster cluster =
-                        new ToldCluster(
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
                                 alert(
                                         "aplomb:snmp",
                                         pairs("instance_attributes", "inform", "yes"),
                                         recipient("r", receiver.address())))) {
             cluster.lost(cluster.upAnd("n3"));
             assertThat(receiver.next().getPDU().getType()).isEqualTo(PDU.INFORM);
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
         }
     }
 
     @Test
-    void version3_isSignedAndSecret() throws Exception {
+    void version3_isAuthenticatedAndEncrypted() throws Exception {
         Path password = Files.writeString(directory.resolve("auth"), "authenticate\n");
         Path key = Files.writeString(directory.resolve("priv"), "keepitsecret\n");
         try (Receiver receiver = new Receiver();
-                ToldCluster cluster =
-                        new ToldCluster(
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
                                 alert(
                                         "aplomb:snmp",
                                         pairs(
@@ -228,16 +228,16 @@ class TrapAlertsTest {
         OffsetDateTime time =
                 OffsetDateTime.of(1992, 5, 26, 13, 30, 15, 100_000_000, ZoneOffset.ofHours(-4));
 
-        assertThat(HexFormat.of().formatHex(TrapCourier.dateAndTime(time.toZonedDateTime())))
+        assertThat(HexFormat.of().formatHex(SnmpAlertChannel.dateAndTime(time.toZonedDateTime())))
                 .isEqualTo("07c8051a0d1e0f012d0400");
     }
 
     @Test
-    void recipient_thatIsNone_keepsNothingBack() throws Exception {
-        try (ToldCluster cluster =
-                new ToldCluster(alert("aplomb:snmp", recipient("r", "127.0.0.1:none")))) {
+    void invalidRecipient_doesNotBlockLaterAlerts() throws Exception {
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(alert("aplomb:snmp", recipient("r", "127.0.0.1:none")))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.cluster.notify;
 
-import static io.aplomb.cluster.notify.ToldCluster.alert;
-import static io.aplomb.cluster.notify.ToldCluster.pairs;
-import static io.aplomb.cluster.notify.ToldCluster.recipient;
+import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
+import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
+import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -107,8 +107,8 @@ class WebhookAlertsTest {
                         .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     /** Returns an HTTPS server whose certificate is trusted only through {@code ca.pem}. */
@@ -132,10 +132,10 @@ class WebhookAlertsTest {
     }
 
     @Test
-    void receiver_ofAnAuthorityOfOnesOwn_isTrustedByItsFile() throws Exception {
+    void receiver_withAPrivateCa_isTrustedThroughTheCaFile() throws Exception {
         try (Receiver receiver = new Receiver(secureServer(), 0, 0);
-                ToldCluster cluster =
-                        new ToldCluster(
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
                                 alert(
                                         "aplomb:webhook",
                                         pairs(
@@ -145,17 +145,17 @@ class WebhookAlertsTest {
                                         recipient("r", receiver.url())))) {
             cluster.lost(cluster.upAnd("n3"));
             assertThat(receiver.next().body()).contains("\"cluster\"");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
         }
     }
 
     @Test
-    void alarm_isAnObject_thatSaysWhoSentIt() throws Exception {
+    void alarm_isAJsonObject_thatIdentifiesItsSender() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "key\n");
         Path token = Files.writeString(directory.resolve("token"), "t0k\n");
         try (Receiver receiver = new Receiver(0, 0);
-                ToldCluster cluster =
-                        new ToldCluster(
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
                                 alert(
                                         "aplomb:webhook",
                                         pairs(
@@ -181,7 +181,7 @@ class WebhookAlertsTest {
                     .containsEntry(
                             "X-Aplomb-Signature",
                             "sha256="
-                                    + WebhookCourier.signature(
+                                    + WebhookAlertChannel.signature(
                                             "key", alarm.body().getBytes(StandardCharsets.UTF_8)));
             assertThat(alarm.body())
                     .startsWith(
@@ -198,19 +198,19 @@ class WebhookAlertsTest {
     @Test
     void signature_isThatOfRfc4231() {
         assertThat(
-                        WebhookCourier.signature(
+                        WebhookAlertChannel.signature(
                                 "Jefe",
                                 "what do ya want for nothing?".getBytes(StandardCharsets.US_ASCII)))
                 .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
     }
 
     @Test
-    void receiver_inTrouble_isTriedAgain_withTheSameDelivery() throws Exception {
+    void serverError_isRetried_withTheSameDeliveryId() throws Exception {
         try (Receiver receiver = new Receiver(2, 503);
-                ToldCluster cluster =
-                        new ToldCluster(alert("aplomb:webhook", recipient("r", receiver.url())))) {
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(alert("aplomb:webhook", recipient("r", receiver.url())))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
 
             String first = receiver.next().headers().get("X-Aplomb-Delivery");
             assertThat(receiver.next().headers()).containsEntry("X-Aplomb-Delivery", first);
@@ -222,10 +222,10 @@ class WebhookAlertsTest {
     @Test
     void receiver_thatRefuses_isNotTriedAgain() throws Exception {
         try (Receiver receiver = new Receiver(1, 403);
-                ToldCluster cluster =
-                        new ToldCluster(alert("aplomb:webhook", recipient("r", receiver.url())))) {
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(alert("aplomb:webhook", recipient("r", receiver.url())))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
 
             receiver.next();
             assertThat(receiver.posts).isEmpty();
@@ -233,11 +233,11 @@ class WebhookAlertsTest {
     }
 
     @Test
-    void recipient_thatIsNoUrl_keepsNothingBack() throws Exception {
-        try (ToldCluster cluster =
-                new ToldCluster(alert("aplomb:webhook", recipient("r", "no url at all")))) {
+    void invalidUrl_doesNotBlockLaterAlerts() throws Exception {
+        try (AlertClusterFixture cluster =
+                new AlertClusterFixture(alert("aplomb:webhook", recipient("r", "no url at all")))) {
             cluster.up("n3");
-            cluster.awaitTold("a/r");
+            cluster.awaitDelivered("a/r");
         }
     }
 }

@@ -39,7 +39,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void files_areTheirOwnersAlone() throws Exception {
+    void files_areAccessibleOnlyToTheirOwner() throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("demo", NOW);
         authority.save(state);
         authority.identity(NODE, List.of(), NOW).save(state);
@@ -61,17 +61,17 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void forgotten_isInNoCluster() throws Exception {
+    void deleted_isNotLoaded() throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("demo", NOW);
         authority.save(state);
         authority.identity(NODE, List.of(), NOW).save(state);
-        ClusterIdentity.forget(state);
+        ClusterIdentity.delete(state);
         assertThat(ClusterIdentity.load(state)).isEmpty();
         assertThat(ClusterAuthority.load(state)).isEmpty();
     }
 
     @Test
-    void damagedFile_isToldWithItsName() throws Exception {
+    void damagedFile_isReportedWithItsName() throws Exception {
         ClusterAuthority.create("demo", NOW).identity(NODE, List.of(), NOW).save(state);
         Path file = state.resolve("pki/node.pem");
         Files.writeString(file, Files.readString(file).replace('M', '!'));
@@ -94,7 +94,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void renewal_isDueHalfWay_andKeepsWhoTheNodeIs() throws Exception {
+    void renewal_isDueHalfWay_andKeepsTheSubject() throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("demo", NOW);
         ClusterIdentity identity = authority.identity(NODE, List.of(), NOW);
         Instant later = NOW.plus(Duration.ofDays(366));

@@ -30,9 +30,9 @@ class ClusterTlsTest {
     private final ClusterAuthority authority = authority();
 
     @Test
-    void members_talk() throws Exception {
+    void members_canConnect() throws Exception {
         assertThat(
-                        meet(
+                        handshake(
                                 context(
                                         authority.identity(ONE, List.of(), NOW),
                                         Set.of(TWO)::contains),
@@ -43,19 +43,19 @@ class ClusterTlsTest {
     }
 
     @Test
-    void certificateThatEnded_isRefused() throws Exception {
+    void expiredCertificate_isRefused() throws Exception {
         SSLContext server = context(authority.identity(ONE, List.of(), NOW), _ -> true);
         ClusterIdentity old = authority.identity(TWO, List.of(), NOW.minus(Duration.ofDays(731)));
-        assertThatThrownBy(() -> meet(server, context(old, _ -> true)))
+        assertThatThrownBy(() -> handshake(server, context(old, _ -> true)))
                 .hasStackTraceContaining("validity check failed");
     }
 
     @Test
-    void clockAtItsBeginning_isNoReasonToRefuse() throws Exception {
+    void clockAtTheEpoch_isAccepted() throws Exception {
         ClusterIdentity one = authority.identity(ONE, List.of(), NOW);
         SSLContext deadBattery =
                 ClusterTls.context(one, _ -> true, InstantSource.fixed(Instant.EPOCH));
-        assertThat(meet(deadBattery, context(authority.identity(TWO, List.of(), NOW), _ -> true)))
+        assertThat(handshake(deadBattery, context(authority.identity(TWO, List.of(), NOW), _ -> true)))
                 .isEqualTo(TWO);
     }
 
@@ -63,15 +63,15 @@ class ClusterTlsTest {
     void otherAuthorityOfTheSameName_isRefused() throws Exception {
         SSLContext server = context(authority.identity(ONE, List.of(), NOW), _ -> true);
         SSLContext foreign = context(authority().identity(TWO, List.of(), NOW), _ -> true);
-        assertThatThrownBy(() -> meet(server, foreign)).isInstanceOf(Exception.class);
+        assertThatThrownBy(() -> handshake(server, foreign)).isInstanceOf(Exception.class);
     }
 
     @Test
-    void nodeThatIsNoMemberNow_isRefused() throws Exception {
+    void formerMember_isRefused() throws Exception {
         SSLContext server =
                 context(authority.identity(ONE, List.of(), NOW), Set.of(node("two"))::contains);
         SSLContext removed = context(authority.identity(TWO, List.of(), NOW), _ -> true);
-        assertThatThrownBy(() -> meet(server, removed)).hasStackTraceContaining("is not a member");
+        assertThatThrownBy(() -> handshake(server, removed)).hasStackTraceContaining("is not a member");
     }
 
     @Test
@@ -79,18 +79,18 @@ class ClusterTlsTest {
         SSLContext server = context(authority.identity(ONE, List.of(), NOW), _ -> true);
         var pair = Keys.generate();
         ClusterIdentity two = authority.identity(TWO, List.of(), NOW);
-        var selfMade =
-                new CertificateForm(TWO.distinguishedName(), pair.getPublic(), NOW.plusSeconds(99))
-                        .selfMade(pair.getPrivate());
+        var selfSigned =
+                new CertificateTemplate(TWO.distinguishedName(), pair.getPublic(), NOW.plusSeconds(99))
+                        .selfSigned(pair.getPrivate());
         SSLContext impostor =
                 ClusterTls.context(
-                        ClusterTls.keyManager(pair.getPrivate(), selfMade),
+                        ClusterTls.keyManager(pair.getPrivate(), selfSigned),
                         ClusterTls.trustManager(two, _ -> true, InstantSource.fixed(NOW)));
-        assertThatThrownBy(() -> meet(server, impostor)).isInstanceOf(Exception.class);
+        assertThatThrownBy(() -> handshake(server, impostor)).isInstanceOf(Exception.class);
     }
 
     /** Performs a handshake and returns the client's subject as the server sees it. */
-    private static NodeSubject meet(SSLContext server, SSLContext client) throws Exception {
+    private static NodeSubject handshake(SSLContext server, SSLContext client) throws Exception {
         try (SSLServerSocket listening =
                         (SSLServerSocket)
                                 server.getServerSocketFactory()

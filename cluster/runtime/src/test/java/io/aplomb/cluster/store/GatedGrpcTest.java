@@ -61,7 +61,7 @@ class GatedGrpcTest {
     }
 
     @Test
-    void write_thatFailsAtOnceOrLater_holdsNothingBack() throws IOException {
+    void write_thatFailsImmediatelyOrLater_releasesTheGate() throws IOException {
         ready = false;
         assertThatIOException()
                 .isThrownBy(() -> server.installSnapshot(SNAPSHOT))

@@ -24,7 +24,7 @@ final class Relay implements Closeable {
         DEAD
     }
 
-    private final ServerSocket entrance;
+    private final ServerSocket serverSocket;
     private final IntSupplier target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
@@ -34,28 +34,28 @@ final class Relay implements Closeable {
     /** Starts a relay. @param target supplies the destination port for each connection, or 0 for none */
     Relay(IntSupplier target) throws IOException {
         this.target = target;
-        this.entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::accept);
     }
 
     InetSocketAddress address() {
-        return (InetSocketAddress) entrance.getLocalSocketAddress();
+        return (InetSocketAddress) serverSocket.getLocalSocketAddress();
     }
 
     void open() {
-        become(State.OPEN);
+        setState(State.OPEN);
     }
 
     void silence() {
-        become(State.SILENT);
+        setState(State.SILENT);
     }
 
     void kill() {
-        become(State.DEAD);
+        setState(State.DEAD);
         sockets.forEach(Relay::reset);
     }
 
-    private void become(State next) {
+    private void setState(State next) {
         lock.lock();
         try {
             state = next;
@@ -66,7 +66,7 @@ final class Relay implements Closeable {
     }
 
     /** Blocks while the relay is silent, and returns false if it is dead. */
-    private boolean passes() throws InterruptedException {
+    private boolean awaitOpen() throws InterruptedException {
         lock.lock();
         try {
             while (state == State.SILENT) {
@@ -79,9 +79,9 @@ final class Relay implements Closeable {
     }
 
     private void accept() {
-        while (!entrance.isClosed()) {
+        while (!serverSocket.isClosed()) {
             try {
-                Socket near = entrance.accept();
+                Socket near = serverSocket.accept();
                 sockets.add(near);
                 Thread.ofVirtual().start(() -> connect(near));
             } catch (IOException closed) {
@@ -92,7 +92,7 @@ final class Relay implements Closeable {
 
     private void connect(Socket near) {
         try {
-            int port = passes() ? target.getAsInt() : 0;
+            int port = awaitOpen() ? target.getAsInt() : 0;
             if (port == 0) {
                 reset(near);
                 return;
@@ -113,7 +113,7 @@ final class Relay implements Closeable {
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            for (int length = in.read(buffer); length >= 0 && passes(); length = in.read(buffer)) {
+            for (int length = in.read(buffer); length >= 0 && awaitOpen(); length = in.read(buffer)) {
                 out.write(buffer, 0, length);
             }
         } catch (IOException | InterruptedException gone) {
@@ -137,7 +137,7 @@ final class Relay implements Closeable {
 
     @Override
     public void close() throws IOException {
-        entrance.close();
+        serverSocket.close();
         kill();
     }
 }

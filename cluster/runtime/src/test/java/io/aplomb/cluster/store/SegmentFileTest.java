@@ -26,9 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class SegmentFileTest {
     private static final StoreIdentity IDENTITY =
             new StoreIdentity("test", 1, new MemberId("n1", "a"));
-    private static final int SET_ASIDE = 4096;
+    private static final int PREALLOCATED = 4096;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private byte[] segment = {};
     private int[] starts = {};
@@ -64,18 +64,18 @@ class SegmentFileTest {
     }
 
     private Path open() {
-        return folder.resolve("log_inprogress_10");
+        return directory.resolve("log_inprogress_10");
     }
 
-    private SegmentFile read(byte[] octets) throws IOException {
-        Files.write(open(), octets);
-        return SegmentFile.readAll(folder).getFirst();
+    private SegmentFile read(byte[] bytes) throws IOException {
+        Files.write(open(), bytes);
+        return SegmentFile.readAll(directory).getFirst();
     }
 
     @Test
-    void wholeFile_withAndWithoutZerosBehind_isGood() throws IOException {
-        for (byte[] octets : List.of(segment, Arrays.copyOf(segment, SET_ASIDE))) {
-            SegmentFile read = read(octets);
+    void completeFile_withAndWithoutZeroPadding_isValid() throws IOException {
+        for (byte[] bytes : List.of(segment, Arrays.copyOf(segment, PREALLOCATED))) {
+            SegmentFile read = read(bytes);
             assertThat(read.damage()).isEmpty();
             assertThat(read.entries())
                     .extracting(LogEntryProto::getIndex)
@@ -87,8 +87,8 @@ class SegmentFileTest {
     void cutAnywhereInTheLastEntry_isTorn() throws IOException {
         for (int cut = starts[4] + 1; cut < segment.length; cut++) {
             byte[] ended = Arrays.copyOf(segment, cut);
-            for (byte[] octets : List.of(ended, Arrays.copyOf(ended, SET_ASIDE))) {
-                SegmentFile read = read(octets);
+            for (byte[] bytes : List.of(ended, Arrays.copyOf(ended, PREALLOCATED))) {
+                SegmentFile read = read(bytes);
                 assertThat(read.entries()).hasSize(4);
                 assertThat(read.damage())
                         .as("cut at %d", cut)
@@ -98,12 +98,12 @@ class SegmentFileTest {
     }
 
     @Test
-    void anyOctetChangedBeforeTheLastEntry_isDamage() throws IOException {
+    void anyByteChangedBeforeTheLastEntry_isDamage() throws IOException {
         for (int at = 0; at < starts[4]; at++) {
             for (int bit : new int[] {0x01, 0x40, 0x80}) {
-                byte[] octets = segment.clone();
-                octets[at] ^= (byte) bit;
-                SegmentFile read = read(Arrays.copyOf(octets, SET_ASIDE));
+                byte[] bytes = segment.clone();
+                bytes[at] ^= (byte) bit;
+                SegmentFile read = read(Arrays.copyOf(bytes, PREALLOCATED));
                 assertThat(read.damage())
                         .as("byte %d", at)
                         .hasValueSatisfying(damage -> assertThat(damage.torn()).isFalse());
@@ -114,42 +114,42 @@ class SegmentFileTest {
     @Test
     void lastEntryWholeAndChanged_isDamageAndNotTorn() throws IOException {
         for (int at = starts[4] + 3; at < segment.length; at++) {
-            byte[] octets = segment.clone();
-            octets[at] ^=
+            byte[] bytes = segment.clone();
+            bytes[at] ^=
                     // a zero could be a byte that was never written
-                    (byte) (octets[at] == 0x10 ? 0x20 : 0x10);
-            assertThat(read(octets).damage())
+                    (byte) (bytes[at] == 0x10 ? 0x20 : 0x10);
+            assertThat(read(bytes).damage())
                     .as("byte %d", at)
                     .contains(new Damage(starts[4], false));
         }
     }
 
     @Test
-    void entryBehindZeros_isDamage() throws IOException {
-        byte[] octets = Arrays.copyOf(segment, SET_ASIDE);
-        Arrays.fill(octets, starts[2], starts[3], (byte) 0);
-        assertThat(read(octets).damage()).contains(new Damage(starts[2], false));
+    void entryAfterZeros_isDamage() throws IOException {
+        byte[] bytes = Arrays.copyOf(segment, PREALLOCATED);
+        Arrays.fill(bytes, starts[2], starts[3], (byte) 0);
+        assertThat(read(bytes).damage()).contains(new Damage(starts[2], false));
     }
 
     @Test
-    void check_takesTheTornEndAwayAndKeepsTheRest() throws IOException {
-        Files.write(open(), Arrays.copyOf(Arrays.copyOf(segment, segment.length - 7), SET_ASIDE));
-        LogCheck.checkAndMend(folder, IDENTITY);
+    void check_removesTheTornEndAndKeepsTheRest() throws IOException {
+        Files.write(open(), Arrays.copyOf(Arrays.copyOf(segment, segment.length - 7), PREALLOCATED));
+        LogCheck.checkAndRepair(directory, IDENTITY);
         assertThat(Files.readAllBytes(open())).isEqualTo(Arrays.copyOf(segment, starts[4]));
     }
 
     @Test
-    void check_headerNotWhole_takesTheFileAway() throws IOException {
+    void check_incompleteHeader_deletesTheFile() throws IOException {
         Files.write(open(), new byte[] {'R', 'a', 'f'});
-        LogCheck.checkAndMend(folder, IDENTITY);
+        LogCheck.checkAndRepair(directory, IDENTITY);
         assertThat(open()).doesNotExist();
     }
 
     @Test
-    void check_tornClosedSegment_isRefusedWithWhatToDo() throws IOException {
-        Files.write(folder.resolve("log_10-14"), Arrays.copyOf(segment, segment.length - 7));
-        assertThatThrownBy(() -> LogCheck.checkAndMend(folder, IDENTITY))
-                .isInstanceOf(StoreDamaged.class)
+    void check_tornClosedSegment_isRefusedWithARemedy() throws IOException {
+        Files.write(directory.resolve("log_10-14"), Arrays.copyOf(segment, segment.length - 7));
+        assertThatThrownBy(() -> LogCheck.checkAndRepair(directory, IDENTITY))
+                .isInstanceOf(StoreDamagedException.class)
                 .hasMessageContaining("log_10-14")
                 .hasMessageContaining("byte " + starts[4])
                 .hasMessageContaining("aplomb cluster node remove n1");
@@ -159,25 +159,25 @@ class SegmentFileTest {
     void check_tornSegmentThatIsNotTheLast_isRefused() throws IOException {
         Files.write(open(), Arrays.copyOf(segment, segment.length - 7));
         Files.write(
-                folder.resolve("log_inprogress_15"),
+                directory.resolve("log_inprogress_15"),
                 "RaftLog1".getBytes(StandardCharsets.US_ASCII));
-        assertThatThrownBy(() -> LogCheck.checkAndMend(folder, IDENTITY))
-                .isInstanceOf(StoreDamaged.class);
+        assertThatThrownBy(() -> LogCheck.checkAndRepair(directory, IDENTITY))
+                .isInstanceOf(StoreDamagedException.class);
     }
 
     @Test
     void check_segmentMissingOrShort_isRefused() throws IOException {
-        Files.write(folder.resolve("log_10-14"), segment);
+        Files.write(directory.resolve("log_10-14"), segment);
         Files.write(
-                folder.resolve("log_inprogress_20"),
+                directory.resolve("log_inprogress_20"),
                 "RaftLog1".getBytes(StandardCharsets.US_ASCII));
-        assertThatThrownBy(() -> LogCheck.checkAndMend(folder, IDENTITY))
-                .isInstanceOf(StoreDamaged.class)
+        assertThatThrownBy(() -> LogCheck.checkAndRepair(directory, IDENTITY))
+                .isInstanceOf(StoreDamagedException.class)
                 .hasMessageContaining("missing");
-        Files.delete(folder.resolve("log_inprogress_20"));
-        Files.write(folder.resolve("log_10-14"), Arrays.copyOf(segment, starts[4]));
-        assertThatThrownBy(() -> LogCheck.checkAndMend(folder, IDENTITY))
-                .isInstanceOf(StoreDamaged.class)
+        Files.delete(directory.resolve("log_inprogress_20"));
+        Files.write(directory.resolve("log_10-14"), Arrays.copyOf(segment, starts[4]));
+        assertThatThrownBy(() -> LogCheck.checkAndRepair(directory, IDENTITY))
+                .isInstanceOf(StoreDamagedException.class)
                 .hasMessageContaining("fewer");
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Test cluster of in-process stores, with a separate {@link Relay} from each node to each other. Waits end as soon as their condition holds, and fail after a minute. */
 final class StoreCluster implements AutoCloseable {
     /** Timeout that only a failing test reaches. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Fast elections, with a command deadline that only a failing test reaches. */
     static final StoreTimings QUICK = timings(150);
@@ -29,14 +29,14 @@ final class StoreCluster implements AutoCloseable {
     static final StoreTimings STEADY = timings(2000);
 
     /** Polling interval for conditions that raise no event. */
-    private static final long LOOK_MS = 5;
+    private static final long POLL_INTERVAL_MS = 5;
 
     private final Path root;
     private final @Nullable StoreTls tls;
     private final StoreTimings timings;
     private final Map<String, StoreNode> nodes = new LinkedHashMap<>();
     private final Map<String, Relay> relays = new HashMap<>();
-    private final Object bell = new Object();
+    private final Object monitor = new Object();
 
     StoreCluster(Path root, @Nullable StoreTls tls, StoreTimings timings) {
         this.root = root;
@@ -63,7 +63,7 @@ final class StoreCluster implements AutoCloseable {
         for (int i = 1; i <= voters; i++) {
             first.add(cluster.add("n" + i, "a", Member.ORDINARY));
         }
-        cluster.found(first);
+        cluster.bootstrap(first);
         return cluster;
     }
 
@@ -81,17 +81,17 @@ final class StoreCluster implements AutoCloseable {
         Member member = new Member(new MemberId(name, id), "127.0.0.1", 1, priority);
         StoreNode node = new StoreNode(member, root.resolve(name + "-" + id), this);
         for (StoreNode other : nodes.values()) {
-            relays.put(way(node, other), new Relay(other::port));
-            relays.put(way(other, node), new Relay(node::port));
+            relays.put(routeKey(node, other), new Relay(other::port));
+            relays.put(routeKey(other, node), new Relay(node::port));
         }
         nodes.put(key(node), node);
         return node;
     }
 
-    void found(List<StoreNode> first) throws Exception {
+    void bootstrap(List<StoreNode> first) throws Exception {
         Members members = new Members(first.stream().map(StoreNode::member).toList(), List.of());
         for (StoreNode node : first) {
-            node.found(members);
+            node.bootstrap(members);
         }
         leader();
     }
@@ -111,14 +111,14 @@ final class StoreCluster implements AutoCloseable {
         return node.id().toString();
     }
 
-    private static String way(StoreNode from, StoreNode to) {
+    private static String routeKey(StoreNode from, StoreNode to) {
         return key(from) + ">" + key(to);
     }
 
     Relay relay(StoreNode from, StoreNode to) {
-        Relay relay = relays.get(way(from, to));
+        Relay relay = relays.get(routeKey(from, to));
         if (relay == null) {
-            throw new IllegalArgumentException("no relay for " + way(from, to));
+            throw new IllegalArgumentException("no relay for " + routeKey(from, to));
         }
         return relay;
     }
@@ -127,8 +127,8 @@ final class StoreCluster implements AutoCloseable {
         return List.copyOf(nodes.values());
     }
 
-    List<StoreNode> others(StoreNode than) {
-        return nodes.values().stream().filter(node -> node != than).toList();
+    List<StoreNode> others(StoreNode excluded) {
+        return nodes.values().stream().filter(node -> node != excluded).toList();
     }
 
     /** Waits for a leader among all nodes. */
@@ -172,7 +172,7 @@ final class StoreCluster implements AutoCloseable {
     }
 
     /** Reports a node as dead to all others, as their failure detectors would. */
-    void sayDead(StoreNode node) {
+    void reportDead(StoreNode node) {
         for (StoreNode other : others(node)) {
             if (other.runs()) {
                 other.store().onPeerDead(node.name());
@@ -203,20 +203,20 @@ final class StoreCluster implements AutoCloseable {
                                         == 1);
     }
 
-    void happened() {
-        synchronized (bell) {
-            bell.notifyAll();
+    void signalChange() {
+        synchronized (monitor) {
+            monitor.notifyAll();
         }
     }
 
     void await(String what, BooleanSupplier done) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        synchronized (bell) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        synchronized (monitor) {
             while (!done.getAsBoolean()) {
                 if (System.nanoTime() > deadline) {
                     throw new AssertionError("timed out waiting for " + what + "; " + state());
                 }
-                bell.wait(LOOK_MS);
+                monitor.wait(POLL_INTERVAL_MS);
             }
         }
     }
@@ -226,14 +226,14 @@ final class StoreCluster implements AutoCloseable {
         for (StoreNode node : nodes.values()) {
             out.append('\n').append(node.id()).append(": ");
             out.append(node.runs() ? node.store().status().toString() : "not running");
-            out.append(", events ").append(node.told());
+            out.append(", events ").append(node.events());
         }
         return out.toString();
     }
 
     static <T> T get(CompletableFuture<T> future) throws Exception {
         try {
-            return future.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof Exception cause ? cause : failed;
         } catch (TimeoutException never) {
@@ -260,7 +260,7 @@ final class StoreCluster implements AutoCloseable {
         for (Thread thread : closing) {
             try {
                 thread.join();
-            } catch (InterruptedException hurry) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         }

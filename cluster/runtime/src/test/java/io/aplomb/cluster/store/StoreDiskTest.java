@@ -39,7 +39,7 @@ class StoreDiskTest {
     }
 
     @Test
-    void lastWriteCutOff_isTakenAwayAndNothingIsMissing(@TempDir Path root) throws Exception {
+    void tornLastWrite_isRemovedWithoutDataLoss(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
             for (int i = 0; i < 5; i++) {
@@ -49,11 +49,11 @@ class StoreDiskTest {
             node.close();
             SegmentFile segment = open(node);
             // All acknowledged entries are present, and a sixth was only partly written.
-            byte[] octets = Files.readAllBytes(segment.file());
+            byte[] bytes = Files.readAllBytes(segment.file());
             int last = segment.entries().size();
             int end = (int) end(segment, last);
-            byte[] torn = Arrays.copyOf(octets, end + 20);
-            System.arraycopy(octets, (int) end(segment, last - 1), torn, end, 20);
+            byte[] torn = Arrays.copyOf(bytes, end + 20);
+            System.arraycopy(bytes, (int) end(segment, last - 1), torn, end, 20);
             Files.write(segment.file(), torn);
             node.open();
             cluster.settle();
@@ -62,7 +62,7 @@ class StoreDiskTest {
     }
 
     @Test
-    void damageInTheMiddle_stopsTheStartWithWhatToDo(@TempDir Path root) throws Exception {
+    void damageInTheMiddle_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
             for (int i = 0; i < 5; i++) {
@@ -71,25 +71,25 @@ class StoreDiskTest {
             cluster.settle();
             node.close();
             SegmentFile segment = open(node);
-            byte[] octets = Files.readAllBytes(segment.file());
-            octets[(int) end(segment, 2) + 5] ^= 0x40;
-            Files.write(segment.file(), octets);
+            byte[] bytes = Files.readAllBytes(segment.file());
+            bytes[(int) end(segment, 2) + 5] ^= 0x40;
+            Files.write(segment.file(), bytes);
             assertThatThrownBy(node::open)
-                    .isInstanceOf(StoreDamaged.class)
+                    .isInstanceOf(StoreDamagedException.class)
                     .hasMessageContaining("aplomb cluster node remove " + node.name());
             get(cluster.leader().submit("a=5"));
         }
     }
 
     @Test
-    void dataGone_isNotTakenForANewNode(@TempDir Path root) throws Exception {
+    void missingData_isNotTreatedAsANewNode(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
             node.close();
-            Durable.deleteTree(node.directory().resolve("raft"));
+            DurableFiles.deleteTree(node.directory().resolve("raft"));
             Files.createDirectories(node.directory().resolve("raft"));
             assertThatThrownBy(node::open)
-                    .isInstanceOf(StoreDamaged.class)
+                    .isInstanceOf(StoreDamagedException.class)
                     .hasMessageContaining("the data of this node is missing");
             Store.wipe(node.directory());
             assertThat(Store.identity(node.directory())).isEmpty();
@@ -100,7 +100,7 @@ class StoreDiskTest {
     }
 
     @Test
-    void directoryOfAnother_isRefused(@TempDir Path root) throws Exception {
+    void directoryOfAnotherNode_isRefused(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
             assertThatThrownBy(() -> node.join(1))
@@ -110,7 +110,7 @@ class StoreDiskTest {
     }
 
     @Test
-    void diskFull_nodeStopsAndSaysSo_theOthersGoOn(@TempDir Path root) throws Exception {
+    void diskFull_nodeStopsAndReportsIt_theOthersContinue(@TempDir Path root) throws Exception {
         assumeTrue(
                 "root".equals(System.getProperty("user.name")),
                 "a small file system can be mounted by root only");
@@ -130,14 +130,14 @@ class StoreDiskTest {
             }
             String value = "x".repeat(3000);
             for (int i = 0;
-                    i < 400 && full.told().stream().noneMatch(told -> told.startsWith("broken"));
+                    i < 400 && full.events().stream().noneMatch(told -> told.startsWith("broken"));
                     i++) {
                 get(others.getFirst().submit("filler=" + value));
             }
             cluster.await(
                     "the node to say so",
                     () ->
-                            full.told().stream()
+                            full.events().stream()
                                     .anyMatch(
                                             told ->
                                                     told.startsWith(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StoreElectionTest {
     @Test
-    void leaderKilled_survivorsGoOnWithAllThatWasAcknowledged(@TempDir Path root) throws Exception {
+    void leaderKilled_survivorsKeepAllAcknowledgedCommands(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             for (int i = 0; i < 3; i++) {
                 StoreNode leader = cluster.leader();
@@ -23,7 +23,7 @@ class StoreElectionTest {
                 get(leader.submit("round=" + i));
                 long killed = System.nanoTime();
                 cluster.kill(leader);
-                cluster.sayDead(leader);
+                cluster.reportDead(leader);
                 get(survivors.getFirst().submit("after=" + i));
                 System.out.printf(
                         "leader's death to first commit: %d ms%n",
@@ -46,22 +46,22 @@ class StoreElectionTest {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
             StoreNode other = cluster.add("n2", "a", Member.ORDINARY);
             StoreNode witness = cluster.add("w", "a", Member.WITNESS);
-            cluster.found(List.of(one, other, witness));
+            cluster.bootstrap(List.of(one, other, witness));
             for (int i = 0; i < 2; i++) {
                 StoreNode leader = cluster.leader(List.of(one, other));
                 get(leader.submit("round=" + i));
                 cluster.settle(); // the other voter has every entry that the witness has
                 cluster.kill(leader);
-                cluster.sayDead(leader);
-                StoreNode heir = leader == one ? other : one;
+                cluster.reportDead(leader);
+                StoreNode successor = leader == one ? other : one;
                 get(witness.submit("after=" + i));
-                assertThat(cluster.leader(List.of(heir))).isSameAs(heir);
+                assertThat(cluster.leader(List.of(successor))).isSameAs(successor);
                 leader.close();
                 cluster.revive(leader);
                 leader.open();
                 cluster.settle();
             }
-            assertThat(witness.told()).noneMatch(told -> told.startsWith("leads"));
+            assertThat(witness.events()).noneMatch(told -> told.startsWith("leads"));
             MemberId leader = cluster.leader(List.of(one, other)).id();
             assertThat(failure(cluster.leader().store().transferLeadership(witness.id())))
                     .isPresent();
@@ -73,19 +73,19 @@ class StoreElectionTest {
     void transfer_toAnother_makesItLead(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
             StoreNode leader = cluster.leader();
-            StoreNode heir = cluster.others(leader).getFirst();
+            StoreNode successor = cluster.others(leader).getFirst();
             StoreNode third = cluster.others(leader).getLast();
-            get(third.store().transferLeadership(heir.id()));
-            assertThat(cluster.leader(List.of(heir))).isSameAs(heir);
+            get(third.store().transferLeadership(successor.id()));
+            assertThat(cluster.leader(List.of(successor))).isSameAs(successor);
             cluster.await(
                     "the former leader to know",
-                    () -> leader.told().getLast().startsWith("follows " + heir.name()));
+                    () -> leader.events().getLast().startsWith("follows " + successor.name()));
             get(leader.submit("a=1"));
         }
     }
 
     @Test
-    void twoVoters_theSurvivorRefusesAndGoesOnAloneAfterRebuilding(@TempDir Path root)
+    void twoVoters_theSurvivorRefusesWrites_andContinuesAloneAfterRebuilding(@TempDir Path root)
             throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 2)) {
             StoreNode dead = cluster.leader();
@@ -93,7 +93,7 @@ class StoreElectionTest {
             get(survivor.submit("kept=1"));
             long term = dead.store().status().term();
             cluster.kill(dead);
-            cluster.sayDead(dead);
+            cluster.reportDead(dead);
             cluster.await(
                     "the survivor to lose its leader",
                     () -> survivor.store().status().leader().isEmpty());
@@ -121,8 +121,8 @@ class StoreElectionTest {
             dead.open(); // it returns and learns that it is superseded
             cluster.await(
                     "the returning node to be notified",
-                    () -> dead.told().contains("superseded " + next.generation()));
-            assertThat(dead.store().youngestGeneration()).isEqualTo(next.generation());
+                    () -> dead.events().contains("superseded " + next.generation()));
+            assertThat(dead.store().newestGeneration()).isEqualTo(next.generation());
             assertThat(failure(dead.store().submit(new byte[] {'a', '='}, Duration.ofMillis(800))))
                     .isPresent();
             dead.close();

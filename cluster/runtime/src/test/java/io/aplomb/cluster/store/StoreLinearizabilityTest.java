@@ -2,8 +2,8 @@ package io.aplomb.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.History;
-import io.aplomb.testkit.History.Operation;
+import io.aplomb.testkit.LinearizabilityChecker;
+import io.aplomb.testkit.LinearizabilityChecker.Operation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreLinearizabilityTest {
     private static final int REGISTERS = 3;
     private static final int VALUES = 4;
-    private static final Duration PATIENCE = Duration.ofMillis(1500);
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
-    private final History history = new History();
+    private final LinearizabilityChecker history = new LinearizabilityChecker();
     private final CountDownLatch over = new CountDownLatch(1);
 
     @Test
@@ -46,7 +46,7 @@ class StoreLinearizabilityTest {
             }
             cluster.settle();
             assertThat(history.size()).isGreaterThan(50);
-            assertThat(history.fault("")).isEmpty();
+            assertThat(history.violation("")).isEmpty();
             System.out.printf(
                     "%d operations, of %d the outcome unknown%n",
                     history.size(), history.unknowns());
@@ -56,7 +56,7 @@ class StoreLinearizabilityTest {
     private void leaderKilled(StoreCluster cluster) throws Exception {
         StoreNode leader = cluster.leader();
         cluster.kill(leader);
-        cluster.sayDead(leader);
+        cluster.reportDead(leader);
         leader.close();
         cluster.leader(cluster.others(leader));
         pause(300);
@@ -97,7 +97,7 @@ class StoreLinearizabilityTest {
         String value = "" + random.nextInt(VALUES);
         String other = "" + random.nextInt(VALUES);
         switch (random.nextInt(4)) {
-            case 0 -> readHere(name, node, register);
+            case 0 -> readLocally(name, node, register);
             case 1 -> {
                 Operation write = new Operation.Write(value);
                 submit(name, node, register, "=" + value, answer -> write, write);
@@ -109,7 +109,7 @@ class StoreLinearizabilityTest {
                             register,
                             "?",
                             Operation.Read::new,
-                            new Operation.PerhapsCompareAndSet("no", "change"));
+                            new Operation.UnknownCompareAndSet("no", "change"));
             default ->
                     submit(
                             name,
@@ -119,7 +119,7 @@ class StoreLinearizabilityTest {
                             answer ->
                                     new Operation.CompareAndSet(
                                             value, other, Boolean.parseBoolean(answer)),
-                            new Operation.PerhapsCompareAndSet(value, other));
+                            new Operation.UnknownCompareAndSet(value, other));
         }
     }
 
@@ -135,20 +135,20 @@ class StoreLinearizabilityTest {
             Answered answered,
             Operation unanswered)
             throws Exception {
-        long called = history.moment();
+        long called = history.now();
         try {
             byte[] reply =
                     StoreCluster.get(
                             node.store()
                                     .submit(
                                             (register + command).getBytes(StandardCharsets.UTF_8),
-                                            PATIENCE));
+                                            TIMEOUT));
             history.answered(
                     name,
                     register,
                     called,
                     answered.with(new String(reply, StandardCharsets.UTF_8)));
-        } catch (StoreException.Unknown perhaps) {
+        } catch (StoreException.Unknown uncertain) {
             history.unknown(name, register, called, unanswered);
         } catch (StoreException.NotCommitted | StoreException.NoLeader certainlyNot) {
             // the checker detects whether it was applied anyway
@@ -158,8 +158,8 @@ class StoreLinearizabilityTest {
     }
 
     /** Reads the local state machine after a barrier. */
-    private void readHere(String name, StoreNode node, String register) throws Exception {
-        long called = history.moment();
+    private void readLocally(String name, StoreNode node, String register) throws Exception {
+        long called = history.now();
         try {
             // The order matters: it avoids reading the state machine of a store that was closed in
             // the meantime.
@@ -167,7 +167,7 @@ class StoreLinearizabilityTest {
             RegisterMachine machine = node.machine();
             StoreCluster.get(store.barrier());
             history.answered(name, register, called, new Operation.Read(machine.get(register)));
-        } catch (StoreException notNow) {
+        } catch (StoreException unavailable) {
             // nothing was read
         } catch (IllegalStateException closedMeanwhile) {
             // nothing was read

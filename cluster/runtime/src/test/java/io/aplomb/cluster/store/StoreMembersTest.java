@@ -21,7 +21,7 @@ class StoreMembersTest {
             StoreNode three = cluster.add("n3", "a", Member.ORDINARY);
             StoreNode four = cluster.add("n4", "a", Member.ORDINARY);
             StoreNode five = cluster.add("n5", "a", Member.ORDINARY);
-            cluster.found(List.of(one, two, three));
+            cluster.bootstrap(List.of(one, two, three));
             AtomicBoolean enough = new AtomicBoolean();
             CompletableFuture<Integer> load =
                     CompletableFuture.supplyAsync(() -> count(one, enough));
@@ -42,7 +42,7 @@ class StoreMembersTest {
             get(one.store().setMembers(members(List.of(one, four, five), List.of())));
             for (StoreNode gone : List.of(two, three)) {
                 cluster.await(
-                        gone.name() + "to be notified", () -> gone.told().contains("removed"));
+                        gone.name() + "to be notified", () -> gone.events().contains("removed"));
                 gone.close();
             }
             enough.set(true);
@@ -77,7 +77,7 @@ class StoreMembersTest {
             for (int i = 1; i <= 3; i++) {
                 nodes.add(cluster.add("n" + i, "a", Member.ORDINARY));
             }
-            cluster.found(nodes.subList(0, 1));
+            cluster.bootstrap(nodes.subList(0, 1));
             get(nodes.getFirst().submit("a=1"));
             nodes.get(1).join(1);
             nodes.get(2).join(1);

@@ -18,7 +18,7 @@ final class StoreNode {
     private final StoreCluster cluster;
     private volatile @Nullable Store store;
     private volatile RegisterMachine machine = new RegisterMachine();
-    private final List<String> told = new ArrayList<>(); // guarded by itself
+    private final List<String> events = new ArrayList<>(); // guarded by itself
 
     StoreNode(Member member, Path directory, StoreCluster cluster) {
         this.member = member;
@@ -74,18 +74,18 @@ final class StoreNode {
                 routes);
     }
 
-    private interface Opening {
-        Store with(StoreSettings settings, ReplicatedMachine machine, StoreListener listener)
+    private interface Opener {
+        Store with(StoreSettings settings, ReplicatedStateMachine machine, StoreListener listener)
                 throws IOException;
     }
 
-    private void start(Opening opening) throws IOException {
+    private void start(Opener opener) throws IOException {
         machine = new RegisterMachine();
-        store = opening.with(settings(cluster.routes(this)), machine, new Listener());
+        store = opener.with(settings(cluster.routes(this)), machine, new Listener());
     }
 
-    void found(Members members) throws IOException {
-        start((settings, machine, listener) -> Store.found(settings, members, machine, listener));
+    void bootstrap(Members members) throws IOException {
+        start((settings, machine, listener) -> Store.bootstrap(settings, members, machine, listener));
     }
 
     void join(long generation) throws IOException {
@@ -115,53 +115,53 @@ final class StoreNode {
     }
 
     /** Returns the listener events as text, excluding applied commands. */
-    List<String> told() {
-        synchronized (told) {
-            return List.copyOf(told);
+    List<String> events() {
+        synchronized (events) {
+            return List.copyOf(events);
         }
     }
 
     private final class Listener implements StoreListener {
-        private void note(String what) {
-            synchronized (told) {
-                told.add(what);
+        private void record(String what) {
+            synchronized (events) {
+                events.add(what);
             }
-            cluster.happened();
+            cluster.signalChange();
         }
 
         @Override
         public void applied(long term, long index, byte[] command, byte[] reply) {
-            cluster.happened();
+            cluster.signalChange();
         }
 
         @Override
         public void restored(long term, long index) {
-            note("restored");
+            record("restored");
         }
 
         @Override
-        public void leads(long term) {
-            note("leads " + term);
+        public void becameLeader(long term) {
+            record("leads " + term);
         }
 
         @Override
-        public void follows(Optional<MemberId> leader, long term) {
-            note("follows " + leader.map(MemberId::name).orElse("nobody") + " " + term);
+        public void becameFollower(Optional<MemberId> leader, long term) {
+            record("follows " + leader.map(MemberId::name).orElse("nobody") + " " + term);
         }
 
         @Override
         public void removed() {
-            note("removed");
+            record("removed");
         }
 
         @Override
         public void superseded(long generation) {
-            note("superseded " + generation);
+            record("superseded " + generation);
         }
 
         @Override
-        public void broken(String reason) {
-            note("broken " + reason);
+        public void failed(String reason) {
+            record("broken " + reason);
         }
     }
 }

@@ -12,12 +12,12 @@ import java.util.concurrent.ExecutionException;
 final class StoreProcess {
     private StoreProcess() {}
 
-    /** Runs the node. @param words the store directory as the only argument */
-    public static void main(String[] words) throws Exception {
+    /** Runs the node. @param args the store directory as the only argument */
+    public static void main(String[] args) throws Exception {
         Member self = new Member(new MemberId("n1", "a"), "127.0.0.1", 1);
         StoreSettings settings =
                 new StoreSettings(
-                        Path.of(words[0]),
+                        Path.of(args[0]),
                         "killed",
                         self,
                         new InetSocketAddress("127.0.0.1", 0),
@@ -27,14 +27,14 @@ final class StoreProcess {
         RegisterMachine machine = new RegisterMachine();
         Store store =
                 Store.identity(settings.directory()).isPresent()
-                        ? Store.open(settings, machine, new Nobody())
-                        : Store.found(
+                        ? Store.open(settings, machine, new QuietListener())
+                        : Store.bootstrap(
                                 settings,
                                 new Members(List.of(self), List.of()),
                                 machine,
-                                new Nobody());
+                                new QuietListener());
         store.barrier().get();
-        say("begun " + machine.get("count"));
+        print("begun " + machine.get("count"));
         while (true) {
             count(store);
         }
@@ -42,27 +42,27 @@ final class StoreProcess {
 
     private static void count(Store store) throws InterruptedException, ExecutionException {
         byte[] before = store.submit("count+".getBytes(StandardCharsets.UTF_8)).get();
-        say("after " + new String(before, StandardCharsets.UTF_8));
+        print("after " + new String(before, StandardCharsets.UTF_8));
     }
 
-    private static void say(String line) {
+    private static void print(String line) {
         System.out.println(line);
         System.out.flush();
     }
 
-    private static final class Nobody implements StoreListener {
+    private static final class QuietListener implements StoreListener {
         @Override
         public void applied(long term, long index, byte[] command, byte[] reply) {}
 
         @Override
-        public void leads(long term) {}
+        public void becameLeader(long term) {}
 
         @Override
-        public void follows(Optional<MemberId> leader, long term) {}
+        public void becameFollower(Optional<MemberId> leader, long term) {}
 
         @Override
-        public void broken(String reason) {
-            say("broken " + reason);
+        public void failed(String reason) {
+            print("broken " + reason);
         }
     }
 }

@@ -25,7 +25,7 @@ class StoreTest {
     }
 
     @Test
-    void node_restarted_hasAllAgain(@TempDir Path root) throws Exception {
+    void node_restarted_recoversItsState(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode follower = cluster.others(cluster.leader()).getFirst();
             get(follower.submit("a=1"));
@@ -39,7 +39,7 @@ class StoreTest {
     }
 
     @Test
-    void follower_farBehind_isBroughtUpBySnapshot(@TempDir Path root) throws Exception {
+    void follower_farBehind_catchesUpBySnapshot(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode behind = cluster.others(leader).getFirst();
@@ -50,7 +50,7 @@ class StoreTest {
             behind.open();
             cluster.settle();
             assertThat(behind.machine().get("count")).isEqualTo("1500");
-            assertThat(behind.told()).contains("restored");
+            assertThat(behind.events()).contains("restored");
             get(behind.submit("count+"));
             cluster.settle();
         }

@@ -41,14 +41,14 @@ class StoreTlsTest {
     }
 
     @Test
-    void nodesOfOneAuthority_understandEachOther(@TempDir Path root) throws Exception {
+    void nodesOfOneAuthority_canConnect(@TempDir Path root) throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("test", Instant.now());
         try (StoreCluster cluster = cluster(root, authority)) {
             List<StoreNode> nodes = new ArrayList<>();
             for (int i = 1; i <= 3; i++) {
                 nodes.add(cluster.add("n" + i, "a", Member.ORDINARY));
             }
-            cluster.found(nodes);
+            cluster.bootstrap(nodes);
             for (StoreNode node : nodes) {
                 get(node.submit(node.name() + "=1"));
             }
@@ -57,12 +57,12 @@ class StoreTlsTest {
     }
 
     @Test
-    void renewedCertificate_isShownFromTheNextHandshakeOn() throws Exception {
+    void renewedCertificate_isUsedFromTheNextHandshake() throws Exception {
         Instant now = Instant.now();
         ClusterAuthority authority = ClusterAuthority.create("test", now);
         ClusterIdentity first = authority.identity(NODE, List.of(), now);
         AtomicReference<X509Certificate> current = new AtomicReference<>(first.certificate());
-        NodeKey key = new NodeKey(tls(first, current::get));
+        StoreKeyManager key = new StoreKeyManager(tls(first, current::get));
         assertThat(key.getCertificateChain("node")[0]).isEqualTo(first.certificate());
 
         X509Certificate next =

@@ -2,7 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.cluster.controller.LapsePolicy;
+import io.aplomb.cluster.controller.LeaseExpiryPolicy;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
@@ -19,24 +19,24 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Handle for a {@link GuardedDaemon} that runs in its own network namespace. */
+/** Handle for a {@link WatchdogTestDaemon} that runs in its own network namespace. */
 final class DaemonProcess implements AutoCloseable {
     private static final int SIGSTOP = 19;
     private static final int SIGCONT = 18;
     private static final int SIGKILL = 9;
-    private static final int LIMIT_S = 60;
+    private static final int TIMEOUT_S = 60;
 
     private final Process process;
-    private final Writer orders;
+    private final Writer commands;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    private int guardPid;
+    private int watchdogPid;
 
     private DaemonProcess(Process process) {
         this.process = process;
-        this.orders = process.outputWriter(StandardCharsets.UTF_8);
+        this.commands = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    static DaemonProcess start(NetworkThread machine, Path diary, GuardSettings settings)
+    static DaemonProcess start(NetworkThread machine, Path reportLog, LeaseWatchdogSettings settings)
             throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(
@@ -46,79 +46,79 @@ final class DaemonProcess implements AutoCloseable {
                                 "-XX:+UseSerialGC",
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                GuardedDaemon.class.getName(),
-                                diary.toString())
+                                WatchdogTestDaemon.class.getName(),
+                                reportLog.toString())
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         DaemonProcess daemon = new DaemonProcess(machine.run(builder::start));
         Thread.ofVirtual().start(daemon::read);
-        daemon.order(new GuardOrder.Configure(settings));
-        GuardReport ready = daemon.await("ready");
-        daemon.guardPid = ((GuardReport.Ready) ready).pid();
+        daemon.send(new WatchdogCommand.Configure(settings));
+        WatchdogReport ready = daemon.await("ready");
+        daemon.watchdogPid = ((WatchdogReport.Ready) ready).pid();
         return daemon;
     }
 
-    int guardPid() {
-        return guardPid;
+    int watchdogPid() {
+        return watchdogPid;
     }
 
-    void order(GuardOrder order) throws IOException {
-        write(OrderText.write(order));
+    void send(WatchdogCommand command) throws IOException {
+        write(WatchdogCommandCodec.write(command));
     }
 
     /** Grants a lease starting now and returns its deadline as a {@link System#nanoTime} value. */
-    long lease(long ms, LapsePolicy policy) throws Exception {
+    long lease(long ms, LeaseExpiryPolicy policy) throws Exception {
         write("for " + ms + " " + policy);
         return Long.parseLong(awaitLine("until ").split(" ")[1]);
     }
 
     /** Registers a resource and waits for the watchdog's acknowledgement. */
-    void hold(Hold hold) throws Exception {
-        order(new GuardOrder.Keep(hold));
-        String _ = awaitLine("held " + hold.id());
+    void register(LeasedResource resource) throws Exception {
+        send(new WatchdogCommand.Register(resource));
+        String _ = awaitLine("held " + resource.id());
     }
 
     private void write(String line) throws IOException {
-        orders.write(line + "\n");
-        orders.flush();
+        commands.write(line + "\n");
+        commands.flush();
     }
 
     /** Waits for the next report with the given verb. */
-    GuardReport await(String verb) throws InterruptedException {
-        return ReportText.read(awaitLine(verb + " "));
+    WatchdogReport await(String verb) throws InterruptedException {
+        return WatchdogReportCodec.read(awaitLine(verb + " "));
     }
 
     private String awaitLine(String prefix) throws InterruptedException {
         String line;
         do {
-            line = lines.poll(LIMIT_S, TimeUnit.SECONDS);
+            line = lines.poll(TIMEOUT_S, TimeUnit.SECONDS);
             assertThat(line).as("a line %s", prefix).isNotNull();
         } while (!line.startsWith(prefix));
         return line;
     }
 
-    void stop() throws IOException {
+    void suspend() throws IOException {
         assertThat(Processes.signal((int) process.pid(), SIGSTOP)).isTrue();
     }
 
-    void goOn() throws IOException {
+    void resume() throws IOException {
         assertThat(Processes.signal((int) process.pid(), SIGCONT)).isTrue();
     }
 
     void kill() throws Exception {
         assertThat(Processes.signal((int) process.pid(), SIGKILL)).isTrue();
-        assertThat(process.waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
     }
 
     /** Waits until the watchdog has exited. */
-    void awaitGuardEnd() throws IOException {
-        awaitEnd(guardPid);
+    void awaitWatchdogExit() throws IOException {
+        awaitExit(watchdogPid);
     }
 
     /** Waits until a process has exited, even if it is not a child of this one. */
-    static void awaitEnd(int pid) throws IOException {
+    static void awaitExit(int pid) throws IOException {
         try (ProcessDescriptor process = ProcessDescriptor.open(pid);
                 Poller poller = Poller.open()) {
-            assertThat(poller.await(List.of(process.fd()), TimeUnit.SECONDS.toNanos(LIMIT_S)))
+            assertThat(poller.await(List.of(process.fd()), TimeUnit.SECONDS.toNanos(TIMEOUT_S)))
                     .as("process %d has ended", pid)
                     .isNotEmpty();
         } catch (SystemCallException gone) {
@@ -142,6 +142,6 @@ final class DaemonProcess implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.destroyForcibly();
-        boolean _ = Processes.signal(guardPid, SIGKILL);
+        boolean _ = Processes.signal(watchdogPid, SIGKILL);
     }
 }

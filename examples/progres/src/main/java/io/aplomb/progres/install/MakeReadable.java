@@ -12,17 +12,17 @@ public final class MakeReadable {
 
     private MakeReadable() {}
 
-    /** @param words the directory @throws IOException if it cannot be read or changed */
-    public static void main(String[] words) throws IOException {
-        try (Stream<Path> all = Files.walk(Path.of(words[0]))) {
+    /** @param arguments the directory @throws IOException if it cannot be read or changed */
+    public static void main(String[] arguments) throws IOException {
+        try (Stream<Path> all = Files.walk(Path.of(arguments[0]))) {
             for (Path path : all.toList()) {
-                boolean runs =
+                boolean executable =
                         Files.getPosixFilePermissions(path)
                                 .contains(PosixFilePermission.OWNER_EXECUTE);
                 Path _ =
                         Files.setPosixFilePermissions(
                                 path,
-                                PosixFilePermissions.fromString(runs ? "rwxr-xr-x" : "rw-r--r--"));
+                                PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
             }
         }
     }

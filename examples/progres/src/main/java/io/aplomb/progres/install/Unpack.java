@@ -18,15 +18,15 @@ import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 /** Unpacks the PostgreSQL binaries, which are distributed as an xz-compressed tar inside a jar. Written in Java because xz(1) is not installed everywhere. */
 public final class Unpack {
 
-    private static final int ANYBODY_MAY_RUN = 0b001_001_001;
+    private static final int EXECUTE_BITS = 0b001_001_001;
 
     private Unpack() {}
 
-    /** @param words the directory that holds the single archive, then the target directory @throws IOException if reading or writing fails */
-    public static void main(String[] words) throws IOException {
-        Path target = Path.of(words[1]);
+    /** @param arguments the directory that holds the single archive, then the target directory @throws IOException if reading or writing fails */
+    public static void main(String[] arguments) throws IOException {
+        Path target = Path.of(arguments[1]);
         Path done = target.resolve("unpacked");
-        Path archive = only(Path.of(words[0]));
+        Path archive = only(Path.of(arguments[0]));
         if (Files.exists(done)
                 && Files.getLastModifiedTime(done).compareTo(Files.getLastModifiedTime(archive))
                         >= 0) {
@@ -41,8 +41,8 @@ public final class Unpack {
         Path _ = Files.writeString(done, archive.getFileName() + "\n");
     }
 
-    private static Path only(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static Path only(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             List<Path> archives = files.filter(file -> file.toString().endsWith(".txz")).toList();
             if (archives.size() != 1) {
                 throw new IOException("one archive was expected: " + archives);
@@ -72,7 +72,7 @@ public final class Unpack {
             return;
         }
         long _ = Files.copy(tar, path, StandardCopyOption.REPLACE_EXISTING);
-        if ((entry.getMode() & ANYBODY_MAY_RUN) != 0) {
+        if ((entry.getMode() & EXECUTE_BITS) != 0) {
             Set<PosixFilePermission> permissions =
                     EnumSet.copyOf(Files.getPosixFilePermissions(path));
             permissions.add(PosixFilePermission.OWNER_EXECUTE);

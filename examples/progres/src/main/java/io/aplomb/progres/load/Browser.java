@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class Browser {
 
     /** How long a user waits before retrying. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final long PAUSE_MS = 100;
 
@@ -29,62 +29,62 @@ final class Browser {
     private final HttpClient client;
     private final URI site;
     private final int student;
-    private final Figures figures;
+    private final RequestStatistics statistics;
     private final Map<String, String> cookies = new LinkedHashMap<>();
 
-    Browser(HttpClient client, URI site, int student, Figures figures) {
+    Browser(HttpClient client, URI site, int student, RequestStatistics statistics) {
         this.client = client;
         this.site = site;
         this.student = student;
-        this.figures = figures;
+        this.statistics = statistics;
     }
 
     /** Signals that the service did not recover, or sent an unexpected response. */
-    static final class Surprise extends Exception {
+    static final class UnexpectedResponseException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Surprise(String message) {
+        UnexpectedResponseException(String message) {
             super(message);
         }
     }
 
-    HttpResponse<String> open(String path) throws InterruptedException, Surprise {
-        return ask(request(path).GET());
+    HttpResponse<String> open(String path) throws InterruptedException, UnexpectedResponseException {
+        return sendWithRetries(request(path).GET());
     }
 
     HttpResponse<String> send(String path, String type, byte[] body)
-            throws InterruptedException, Surprise {
-        return ask(
+            throws InterruptedException, UnexpectedResponseException {
+        return sendWithRetries(
                 request(path).header("Content-Type", type).POST(BodyPublishers.ofByteArray(body)));
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(site.resolve(path)).timeout(PATIENCE);
+        return HttpRequest.newBuilder(site.resolve(path)).timeout(TIMEOUT);
     }
 
     /** Retries until the response is not a server error. */
-    private HttpResponse<String> ask(HttpRequest.Builder request)
-            throws InterruptedException, Surprise {
+    private HttpResponse<String> sendWithRetries(HttpRequest.Builder request)
+            throws InterruptedException, UnexpectedResponseException {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GIVE_UP_MS);
         String last = "";
         while (System.nanoTime() - endNs < 0) {
-            figures.asks(student);
+            statistics.requested(student);
             try {
-                HttpResponse<String> answer =
+                HttpResponse<String> response =
                         client.send(withCookies(request), BodyHandlers.ofString());
-                keepCookies(answer);
-                if (answer.statusCode() < SERVER_ERRORS) {
-                    figures.answered(student);
-                    return answer;
+                keepCookies(response);
+                if (response.statusCode() < SERVER_ERRORS) {
+                    statistics.answered(student);
+                    return response;
                 }
-                last = "status " + answer.statusCode();
+                last = "status " + response.statusCode();
             } catch (IOException failure) {
                 last = String.valueOf(failure);
             }
-            figures.failed(student);
+            statistics.failed(student);
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-        throw new Surprise("no good answer for " + GIVE_UP_MS + " ms; the last was: " + last);
+        throw new UnexpectedResponseException("no good answer for " + GIVE_UP_MS + " ms; the last was: " + last);
     }
 
     private HttpRequest withCookies(HttpRequest.Builder request) {
@@ -99,8 +99,8 @@ final class Browser {
         return copy.build();
     }
 
-    private void keepCookies(HttpResponse<String> answer) {
-        for (String cookie : answer.headers().allValues("Set-Cookie")) {
+    private void keepCookies(HttpResponse<String> response) {
+        for (String cookie : response.headers().allValues("Set-Cookie")) {
             String pair = cookie.split(";", 2)[0];
             int equal = pair.indexOf('=');
             if (equal > 0) {

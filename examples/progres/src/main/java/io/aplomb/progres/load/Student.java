@@ -1,6 +1,6 @@
 package io.aplomb.progres.load;
 
-import io.aplomb.progres.load.Browser.Surprise;
+import io.aplomb.progres.load.Browser.UnexpectedResponseException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,7 @@ final class Student {
 
     private static final Pattern KEY =
             Pattern.compile("name=\"request\" value=\"([0-9a-f-]{36})\"");
-    private static final Pattern PLACE = Pattern.compile("/status\\?number=([0-9]+)$");
+    private static final Pattern STATUS_LOCATION = Pattern.compile("/status\\?number=([0-9]+)$");
     private static final Pattern NUMBER = Pattern.compile("<dd id=\"number\">([0-9]+)</dd>");
     private static final String BOUNDARY = "----aplomb-progres-load";
     private static final long READING_MS = 500;
@@ -21,46 +21,46 @@ final class Student {
     private final Browser browser;
     private final String email;
     private final String degree;
-    private final Figures figures;
+    private final RequestStatistics statistics;
 
-    Student(Browser browser, String email, String degree, Figures figures) {
+    Student(Browser browser, String email, String degree, RequestStatistics statistics) {
         this.browser = browser;
         this.email = email;
         this.degree = degree;
-        this.figures = figures;
+        this.statistics = statistics;
     }
 
-    /** Registers the student. @throws Surprise if the service does not recover, or sends an unexpected response */
-    Acknowledged register() throws InterruptedException, Surprise {
+    /** Registers the student. @throws UnexpectedResponseException if the service does not recover, or sends an unexpected response */
+    Acknowledged register() throws InterruptedException, UnexpectedResponseException {
         var _ = expect(browser.open("/"), 200);
-        read();
+        pauseToRead();
         String form = "/register/" + degree;
         Matcher key = KEY.matcher(expect(browser.open(form), 200).body());
         if (!key.find()) {
-            throw new Surprise("the form has no request key");
+            throw new UnexpectedResponseException("the form has no request key");
         }
-        read();
-        HttpResponse<String> kept =
+        pauseToRead();
+        HttpResponse<String> submitted =
                 expect(
                         browser.send(
                                 form,
                                 "multipart/form-data; boundary=" + BOUNDARY,
                                 filledIn(key.group(1))),
                         303);
-        Matcher place = PLACE.matcher(kept.headers().firstValue("Location").orElse(""));
-        if (!place.find()) {
-            throw new Surprise("the answer to a registration has no number");
+        Matcher location = STATUS_LOCATION.matcher(submitted.headers().firstValue("Location").orElse(""));
+        if (!location.find()) {
+            throw new UnexpectedResponseException("the answer to a registration has no number");
         }
-        figures.registered();
-        return new Acknowledged(email, Long.parseLong(place.group(1)));
+        statistics.registered();
+        return new Acknowledged(email, Long.parseLong(location.group(1)));
     }
 
     /** Opens the status page, logging in with number and e-mail address if the session was lost. */
-    void look(Acknowledged own) throws InterruptedException, Surprise {
+    void viewStatus(Acknowledged own) throws InterruptedException, UnexpectedResponseException {
         String page = expect(browser.open("/status"), 200).body();
         if (!NUMBER.matcher(page).find()) {
-            figures.lostSession();
-            String words =
+            statistics.lostSession();
+            String form =
                     "number=%d&email=%s"
                             .formatted(
                                     own.number(), URLEncoder.encode(email, StandardCharsets.UTF_8));
@@ -69,22 +69,22 @@ final class Student {
                             browser.send(
                                     "/status",
                                     "application/x-www-form-urlencoded",
-                                    words.getBytes(StandardCharsets.UTF_8)),
+                                    form.getBytes(StandardCharsets.UTF_8)),
                             303);
         }
     }
 
-    private static void read() throws InterruptedException {
+    private static void pauseToRead() throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(READING_MS);
     }
 
-    private HttpResponse<String> expect(HttpResponse<String> answer, int status) throws Surprise {
-        if (answer.statusCode() != status) {
-            throw new Surprise(
+    private HttpResponse<String> expect(HttpResponse<String> response, int status) throws UnexpectedResponseException {
+        if (response.statusCode() != status) {
+            throw new UnexpectedResponseException(
                     "%s answers %d where %d was expected"
-                            .formatted(answer.uri(), answer.statusCode(), status));
+                            .formatted(response.uri(), response.statusCode(), status));
         }
-        return answer;
+        return response;
     }
 
     private byte[] filledIn(String key) {

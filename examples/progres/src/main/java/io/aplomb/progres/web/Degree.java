@@ -10,13 +10,13 @@ enum Degree {
     DOCTORAT;
 
     /** Returns the name used in URLs, forms and the database. */
-    String word() {
+    String code() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    static Optional<Degree> of(@Nullable String word) {
+    static Optional<Degree> of(@Nullable String code) {
         for (Degree degree : values()) {
-            if (degree.word().equals(word)) {
+            if (degree.code().equals(code)) {
                 return Optional.of(degree);
             }
         }

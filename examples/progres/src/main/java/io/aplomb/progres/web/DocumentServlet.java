@@ -9,12 +9,12 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** Serves the file uploaded with the session's registration. */
-public final class DocumentServlet extends Answers {
+public final class DocumentServlet extends DatabaseServlet {
 
     private static final long serialVersionUID = 1L;
 
     @Override
-    void show(HttpServletRequest request, HttpServletResponse response)
+    void handleGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, SQLException {
         Optional<Visitor> visitor = Visitor.of(request);
         Optional<Document> document =

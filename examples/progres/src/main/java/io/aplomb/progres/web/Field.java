@@ -6,16 +6,16 @@ import java.util.List;
 final class Field {
 
     private final Html page;
-    private final List<String> wrong;
+    private final List<String> invalidFields;
 
-    Field(Html page, List<String> wrong) {
+    Field(Html page, List<String> invalidFields) {
         this.page = page;
-        this.wrong = wrong;
+        this.invalidFields = invalidFields;
     }
 
-    /** Renders a text input. @param fill the value of {@code autocomplete} */
-    void text(String name, String value, String fill, boolean hint) {
-        field(name, "type=\"text\" maxlength=\"" + Form.TEXT_CHARACTERS + '"', value, fill, hint);
+    /** Renders a text input. @param autocomplete the value of {@code autocomplete} */
+    void text(String name, String value, String autocomplete, boolean hint) {
+        field(name, "type=\"text\" maxlength=\"" + Form.TEXT_CHARACTERS + '"', value, autocomplete, hint);
     }
 
     void email(String name, String value, boolean hint) {
@@ -30,24 +30,24 @@ final class Field {
         field(name, "type=\"file\"", "", "off", true);
     }
 
-    private void field(String name, String kind, String value, String fill, boolean hint) {
-        boolean isWrong = wrong.contains(name);
-        String notes = (hint ? name + "-hint " : "") + (isWrong ? name + "-error" : "");
+    private void field(String name, String kind, String value, String autocomplete, boolean hint) {
+        boolean isInvalid = invalidFields.contains(name);
+        String notes = (hint ? name + "-hint " : "") + (isInvalid ? name + "-error" : "");
         page.add("<p class=\"field\"><label for=\"%s\">%s</label>\n", name, page.text(name));
         if (hint) {
             page.add("<span id=\"%s-hint\">%s</span>\n", name, page.text(name + ".hint"));
         }
-        if (isWrong) {
+        if (isInvalid) {
             page.add("<strong id=\"%s-error\">%s</strong>\n", name, page.text("wrong." + name));
         }
         page.add(
                         "<input id=\"%s\" name=\"%s\" value=\"%s\" autocomplete=\"%s\" ",
-                        name, name, value, fill)
+                        name, name, value, autocomplete)
                 .add(kind)
                 .add(" required");
         if (!notes.isEmpty()) {
             page.add(" aria-describedby=\"%s\"", notes.strip());
         }
-        page.add(isWrong ? " aria-invalid=\"true\"></p>\n" : "></p>\n");
+        page.add(isInvalid ? " aria-invalid=\"true\"></p>\n" : "></p>\n");
     }
 }

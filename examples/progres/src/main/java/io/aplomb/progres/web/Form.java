@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** A submitted registration form, valid or not. @param request the idempotency key issued with the form, or a new one @param wrong the names of the invalid fields, in form order @param document empty if the file is missing or was rejected */
-record Form(UUID request, Candidate candidate, Optional<Document> document, List<String> wrong) {
+/** A submitted registration form, valid or not. @param request the idempotency key issued with the form, or a new one @param invalidFields the names of the invalid fields, in form order @param document empty if the file is missing or was rejected */
+record Form(UUID request, Candidate candidate, Optional<Document> document, List<String> invalidFields) {
 
     static final int TEXT_CHARACTERS = 100;
     static final int FILE_BYTES = 1 << 20;
@@ -23,7 +23,7 @@ record Form(UUID request, Candidate candidate, Optional<Document> document, List
     private static final int KEY_CHARACTERS = 36;
 
     Form {
-        wrong = List.copyOf(wrong);
+        invalidFields = List.copyOf(invalidFields);
     }
 
     static Form empty(Degree degree) {
@@ -40,27 +40,27 @@ record Form(UUID request, Candidate candidate, Optional<Document> document, List
         Candidate candidate =
                 new Candidate(
                         degree,
-                        word(request, "familyName"),
-                        word(request, "givenName"),
-                        word(request, "email").toLowerCase(Locale.ROOT),
-                        word(request, "subject"));
+                        parameter(request, "familyName"),
+                        parameter(request, "givenName"),
+                        parameter(request, "email").toLowerCase(Locale.ROOT),
+                        parameter(request, "subject"));
         Optional<Document> document = document(request.getPart("document"));
-        List<String> wrong = new ArrayList<>();
-        check(isText(candidate.familyName()), "familyName", wrong);
-        check(isText(candidate.givenName()), "givenName", wrong);
-        check(isAddress(candidate.email()), "email", wrong);
-        check(isText(candidate.subject()), "subject", wrong);
-        check(document.isPresent(), "document", wrong);
-        return new Form(key(word(request, "request")), candidate, document, wrong);
+        List<String> invalidFields = new ArrayList<>();
+        check(isText(candidate.familyName()), "familyName", invalidFields);
+        check(isText(candidate.givenName()), "givenName", invalidFields);
+        check(isAddress(candidate.email()), "email", invalidFields);
+        check(isText(candidate.subject()), "subject", invalidFields);
+        check(document.isPresent(), "document", invalidFields);
+        return new Form(key(parameter(request, "request")), candidate, document, invalidFields);
     }
 
-    private static void check(boolean right, String field, List<String> wrong) {
-        if (!right) {
-            wrong.add(field);
+    private static void check(boolean valid, String field, List<String> invalidFields) {
+        if (!valid) {
+            invalidFields.add(field);
         }
     }
 
-    private static String word(HttpServletRequest request, String name) {
+    private static String parameter(HttpServletRequest request, String name) {
         String value = request.getParameter(name);
         return value == null ? "" : value.strip();
     }

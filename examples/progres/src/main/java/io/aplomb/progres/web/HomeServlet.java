@@ -28,10 +28,10 @@ public final class HomeServlet extends HttpServlet {
                     <p>%s</p>
                     <p><a class="button" href="%s">%s</a></p></section>
                     """,
-                    page.text(degree.word()),
-                    page.text(degree.word() + ".text"),
-                    page.address("/register/" + degree.word()),
-                    page.text("register") + " " + page.text(degree.word()));
+                    page.text(degree.code()),
+                    page.text(degree.code() + ".text"),
+                    page.address("/register/" + degree.code()),
+                    page.text("register") + " " + page.text(degree.code()));
         }
         page.add("</div>\n").send(response, HttpServletResponse.SC_OK);
     }

@@ -144,7 +144,7 @@ final class Html {
         String route = System.getProperty("jvmRoute", "Tomcat");
         try {
             return route + ", " + InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException unresolved) {
             return route;
         }
     }

@@ -54,9 +54,9 @@ enum Language {
             }
         }
         HttpSession session = request.getSession(false);
-        Object kept = session == null ? null : session.getAttribute(ATTRIBUTE);
-        if (kept != null) {
-            return kept.equals(ENGLISH.tag()) ? ENGLISH : FRENCH;
+        Object stored = session == null ? null : session.getAttribute(ATTRIBUTE);
+        if (stored != null) {
+            return stored.equals(ENGLISH.tag()) ? ENGLISH : FRENCH;
         }
         // Without the header, getLocale returns the server's default locale.
         boolean prefersEnglish =

@@ -9,12 +9,12 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** Serves the registration forms {@code /register/master} and {@code /register/doctorat}. */
-public final class RegisterServlet extends Answers {
+public final class RegisterServlet extends DatabaseServlet {
 
     private static final long serialVersionUID = 1L;
 
     @Override
-    void show(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void handleGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Optional<Degree> degree = degree(request);
         if (degree.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
@@ -24,7 +24,7 @@ public final class RegisterServlet extends Answers {
     }
 
     @Override
-    void take(HttpServletRequest request, HttpServletResponse response)
+    void handlePost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException, SQLException {
         Optional<Degree> degree = degree(request);
         if (degree.isEmpty()) {
@@ -32,7 +32,7 @@ public final class RegisterServlet extends Answers {
             return;
         }
         Form form = Form.read(request, degree.get());
-        if (form.document().isEmpty() || !form.wrong().isEmpty()) {
+        if (form.document().isEmpty() || !form.invalidFields().isEmpty()) {
             form(request, form).send(response, HttpServletResponse.SC_BAD_REQUEST);
             return;
         }
@@ -43,12 +43,12 @@ public final class RegisterServlet extends Answers {
                 response.setHeader(
                         "Location", request.getContextPath() + "/status?number=" + number);
             }
-            case Outcome.Known() -> {
+            case Outcome.Duplicate() -> {
                 Html page = Html.of(request);
                 page.add(
                                 "<h1>%s %s</h1>\n<p>%s</p>\n<p><a href=\"%s\">%s</a></p>\n",
                                 page.text("register.in"),
-                                page.text(degree.get().word()),
+                                page.text(degree.get().code()),
                                 page.text("known"),
                                 page.address("/status"),
                                 page.text("follow"))
@@ -66,10 +66,10 @@ public final class RegisterServlet extends Answers {
         Html page = Html.of(request);
         Candidate candidate = form.candidate();
         page.add(
-                "<h1>%s %s</h1>\n", page.text("register.in"), page.text(candidate.degree().word()));
-        if (!form.wrong().isEmpty()) {
+                "<h1>%s %s</h1>\n", page.text("register.in"), page.text(candidate.degree().code()));
+        if (!form.invalidFields().isEmpty()) {
             page.add("<div class=\"errors\" role=\"alert\"><h2>%s</h2>\n<ul>", page.text("errors"));
-            for (String field : form.wrong()) {
+            for (String field : form.invalidFields()) {
                 page.add("<li><a href=\"#%s\">%s</a></li>", field, page.text("wrong." + field));
             }
             page.add("</ul></div>\n");
@@ -80,7 +80,7 @@ public final class RegisterServlet extends Answers {
                 <input type="hidden" name="request" value="%s">
                 """,
                 form.request());
-        Field field = new Field(page, form.wrong());
+        Field field = new Field(page, form.invalidFields());
         field.text("familyName", candidate.familyName(), "family-name", false);
         field.text("givenName", candidate.givenName(), "given-name", false);
         field.email("email", candidate.email(), true);

@@ -33,7 +33,7 @@ final class Registry {
         record Registered(long number) implements Outcome {}
 
         /** A different request has already registered this e-mail address for the degree. */
-        record Known() implements Outcome {}
+        record Duplicate() implements Outcome {}
     }
 
     /** Stores a registration. Idempotent for a given request key. @param request the client's idempotency key @throws SQLException if the result is unknown; the client should retry */
@@ -48,16 +48,16 @@ final class Registry {
                             VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                             ON CONFLICT DO NOTHING RETURNING number""")) {
                 insert.setObject(1, request);
-                insert.setString(2, candidate.degree().word());
+                insert.setString(2, candidate.degree().code());
                 insert.setString(3, candidate.familyName());
                 insert.setString(4, candidate.givenName());
                 insert.setString(5, candidate.email());
                 insert.setString(6, candidate.subject());
                 insert.setString(7, document.name());
                 insert.setBytes(8, document.content());
-                try (ResultSet made = insert.executeQuery()) {
-                    if (made.next()) {
-                        return new Outcome.Registered(made.getLong(1));
+                try (ResultSet inserted = insert.executeQuery()) {
+                    if (inserted.next()) {
+                        return new Outcome.Registered(inserted.getLong(1));
                     }
                 }
             }
@@ -75,7 +75,7 @@ final class Registry {
             try (ResultSet found = select.executeQuery()) {
                 return found.next()
                         ? new Outcome.Registered(found.getLong(1))
-                        : new Outcome.Known();
+                        : new Outcome.Duplicate();
             }
         }
     }
@@ -145,7 +145,7 @@ final class Registry {
             return connection;
         }
         try {
-            makeTables(connection);
+            createTables(connection);
             return connection;
         } catch (SQLException failure) {
             connection.close();
@@ -153,7 +153,7 @@ final class Registry {
         }
     }
 
-    private void makeTables(Connection connection) throws SQLException {
+    private void createTables(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
             boolean _ = statement.execute(SCHEMA_LOCK);

@@ -15,7 +15,7 @@ public final class Site implements ServletContextListener {
     static final String PROPERTY = "progres.database";
     static final String VARIABLE = "PROGRES_DATABASE";
 
-    private static final String STANDARD =
+    private static final String DEFAULT_URL =
             "jdbc:postgresql://127.0.0.1:5432/postgres?user=postgres";
     private static final String REGISTRY = Registry.class.getName();
 
@@ -23,10 +23,10 @@ public final class Site implements ServletContextListener {
     private static final int CONNECTIONS = 8;
 
     /** Short timeouts give the visitor a response, even if only an error, before the visitor retries. */
-    private static final int CONNECT_LIMIT_S = 1;
+    private static final int CONNECT_TIMEOUT_S = 1;
 
-    private static final int ANSWER_LIMIT_S = 5;
-    private static final int QUEUE_LIMIT_MS = 2_000;
+    private static final int SOCKET_TIMEOUT_S = 5;
+    private static final int BORROW_TIMEOUT_MS = 2_000;
 
     private @Nullable DataSource pool;
 
@@ -50,14 +50,14 @@ public final class Site implements ServletContextListener {
     private static String address() {
         return Optional.ofNullable(System.getProperty(PROPERTY))
                 .or(() -> Optional.ofNullable(System.getenv(VARIABLE)))
-                .orElse(STANDARD);
+                .orElse(DEFAULT_URL);
     }
 
     private static PoolProperties settings(String address) {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(address);
-        database.setConnectTimeout(CONNECT_LIMIT_S);
-        database.setSocketTimeout(ANSWER_LIMIT_S);
+        database.setConnectTimeout(CONNECT_TIMEOUT_S);
+        database.setSocketTimeout(SOCKET_TIMEOUT_S);
         database.setTcpKeepAlive(true);
         database.setApplicationName("progres");
         PoolProperties settings = new PoolProperties();
@@ -66,11 +66,11 @@ public final class Site implements ServletContextListener {
         settings.setMinIdle(0);
         settings.setMaxIdle(CONNECTIONS);
         settings.setMaxActive(CONNECTIONS);
-        settings.setMaxWait(QUEUE_LIMIT_MS);
+        settings.setMaxWait(BORROW_TIMEOUT_MS);
         // Replace connections to a failed database before handing them out.
         settings.setTestOnBorrow(true);
         settings.setValidationInterval(0);
-        settings.setValidationQueryTimeout(CONNECT_LIMIT_S);
+        settings.setValidationQueryTimeout(CONNECT_TIMEOUT_S);
         settings.setLogValidationErrors(false);
         return settings;
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Shows the status of a registration: the session's own, or one looked up by number and e-mail address. */
-public final class StatusServlet extends Answers {
+public final class StatusServlet extends DatabaseServlet {
 
     private static final long serialVersionUID = 1L;
 
@@ -22,7 +22,7 @@ public final class StatusServlet extends Answers {
     private static final int NUMBER_DIGITS = 18;
 
     @Override
-    void show(HttpServletRequest request, HttpServletResponse response)
+    void handleGet(HttpServletRequest request, HttpServletResponse response)
             throws IOException, SQLException {
         Optional<Registration> own = Optional.empty();
         Optional<Visitor> visitor = Visitor.of(request);
@@ -32,12 +32,12 @@ public final class StatusServlet extends Answers {
         if (own.isPresent()) {
             registration(request, own.get()).send(response, HttpServletResponse.SC_OK);
         } else {
-            question(request, false).send(response, HttpServletResponse.SC_OK);
+            lookupForm(request, false).send(response, HttpServletResponse.SC_OK);
         }
     }
 
     @Override
-    void take(HttpServletRequest request, HttpServletResponse response)
+    void handlePost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, SQLException {
         String number = parameter(request, "number");
         String email = parameter(request, "email").toLowerCase(Locale.ROOT);
@@ -46,7 +46,7 @@ public final class StatusServlet extends Answers {
                         ? registry().find(Long.parseLong(number), email)
                         : Optional.empty();
         if (found.isEmpty()) {
-            question(request, true).send(response, HttpServletResponse.SC_NOT_FOUND);
+            lookupForm(request, true).send(response, HttpServletResponse.SC_NOT_FOUND);
             return;
         }
         Visitor.remember(request, found.get().number(), email);
@@ -58,12 +58,12 @@ public final class StatusServlet extends Answers {
         return Optional.ofNullable(request.getParameter(name)).orElse("").strip();
     }
 
-    private static Html question(HttpServletRequest request, boolean isWrong) {
+    private static Html lookupForm(HttpServletRequest request, boolean notFound) {
         Html page = Html.of(request);
         page.add("<h1>%s</h1>\n", page.text("follow"));
         page.add(
-                isWrong ? "<p class=\"errors\" role=\"alert\">%s</p>\n" : "<p>%s</p>\n",
-                page.text(isWrong ? "notFound" : "follow.text"));
+                notFound ? "<p class=\"errors\" role=\"alert\">%s</p>\n" : "<p>%s</p>\n",
+                page.text(notFound ? "notFound" : "follow.text"));
         page.add("<form method=\"post\" action=\"%s\">\n", page.address("/status"));
         Field field = new Field(page, List.of());
         field.number("number", parameter(request, "number"));
@@ -80,7 +80,7 @@ public final class StatusServlet extends Answers {
         page.add("<h1>%s</h1>\n<p>%s</p>\n<dl>\n", page.text("status"), page.text("status.text"));
         entry(page, "number", Long.toString(registration.number()));
         entry(page, "state", page.text("state.received"));
-        entry(page, "degree", page.text(candidate.degree().word()));
+        entry(page, "degree", page.text(candidate.degree().code()));
         entry(page, "subject", candidate.subject());
         entry(page, "name", candidate.givenName() + " " + candidate.familyName());
         entry(page, "received", date.format(registration.receivedAt().atZone(ZONE)));

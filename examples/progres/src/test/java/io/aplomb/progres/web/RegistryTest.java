@@ -34,7 +34,7 @@ class RegistryTest {
     private static final Document TRANSCRIPT =
             new Document("relevé.txt", "16/20".getBytes(StandardCharsets.UTF_8));
 
-    @TempDir static Path folder;
+    @TempDir static Path directory;
     private static Process server;
     private static PGSimpleDataSource database;
 
@@ -44,11 +44,11 @@ class RegistryTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        Path data = folder.resolve("data");
+        Path data = directory.resolve("data");
         server =
                 new ProcessBuilder("./database", "run", data.toString(), "127.0.0.1", "" + port)
                         .redirectErrorStream(true)
-                        .redirectOutput(new File(folder.toFile(), "server.log"))
+                        .redirectOutput(new File(directory.toFile(), "server.log"))
                         .start();
         while (new ProcessBuilder("./database", "ready", data.toString()).start().waitFor() != 0) {
             assertThat(server.waitFor(100, TimeUnit.MILLISECONDS)).as("it has ended").isFalse();
@@ -70,7 +70,7 @@ class RegistryTest {
     }
 
     @Test
-    void requestThatComesAgain_registersOnce_whicheverServerGetsIt() throws Exception {
+    void repeatedRequest_registersOnce_onAnyServer() throws Exception {
         UUID request = UUID.randomUUID();
         Candidate candidate = candidate(Degree.MASTER, "once@example.dz");
         Set<Outcome> outcomes = new HashSet<>();
@@ -97,7 +97,7 @@ class RegistryTest {
         assertThat(
                         registry.register(
                                 UUID.randomUUID(), candidate(Degree.MASTER, email), TRANSCRIPT))
-                .isEqualTo(new Outcome.Known());
+                .isEqualTo(new Outcome.Duplicate());
         assertThat(
                         registry.register(
                                 UUID.randomUUID(), candidate(Degree.DOCTORAT, email), TRANSCRIPT))
@@ -106,14 +106,14 @@ class RegistryTest {
     }
 
     @Test
-    void registration_isShownToWhoKnowsItsNumberAndAddress_only() throws Exception {
+    void registration_isFoundOnlyWithNumberAndAddress() throws Exception {
         Registry registry = new Registry(database);
         UUID request = UUID.randomUUID();
         Candidate candidate = candidate(Degree.DOCTORAT, "own@example.dz");
         long number =
                 switch (registry.register(request, candidate, TRANSCRIPT)) {
                     case Outcome.Registered(long given) -> given;
-                    case Outcome.Known() -> throw new AssertionError("nobody was there before");
+                    case Outcome.Duplicate() -> throw new AssertionError("nobody was there before");
                 };
         assertThat(registry.find(number, "own@example.dz"))
                 .hasValueSatisfying(
@@ -131,11 +131,11 @@ class RegistryTest {
                                 candidate(Degree.DOCTORAT, "thief@example.dz"),
                                 TRANSCRIPT))
                 .as("another student with the same key learns nothing")
-                .isEqualTo(new Outcome.Known());
+                .isEqualTo(new Outcome.Duplicate());
     }
 
     @Test
-    void databaseThatIsAway_isAnError_soThatTheClientAsksAgain() {
+    void unavailableDatabase_isAnError_soThatTheClientRetries() {
         PGSimpleDataSource nobody = new PGSimpleDataSource();
         nobody.setUrl("jdbc:postgresql://127.0.0.1:1/postgres?user=progres");
         assertThatThrownBy(() -> new Registry(nobody).check()).isInstanceOf(SQLException.class);

@@ -5,102 +5,102 @@ import org.jspecify.annotations.Nullable;
 /** The type of a timeline event. */
 public enum EventKind {
     /** A lab or a test injected a fault or made a change at this instant. */
-    ACT(Phase.CAUSE, Weight.TROUBLE),
+    ACT(Phase.CAUSE, Significance.TROUBLE),
     /** An operator announced an upcoming action. */
-    NOTE(Phase.CAUSE, Weight.TROUBLE),
+    NOTE(Phase.CAUSE, Significance.TROUBLE),
     /** An Aplomb process is ready. */
-    PROCESS_STARTED(null, Weight.ORDINARY),
+    PROCESS_STARTED(null, Significance.ORDINARY),
     /** An Aplomb process is shutting down on request. */
-    PROCESS_STOPPED(Phase.CAUSE, Weight.SIGN),
+    PROCESS_STOPPED(Phase.CAUSE, Significance.SIGN),
 
     /** A probe started polling its target. */
-    PROBE_STARTED(null, Weight.ORDINARY),
+    PROBE_STARTED(null, Significance.ORDINARY),
     /** A probe stopped polling. */
-    PROBE_STOPPED(null, Weight.ORDINARY),
+    PROBE_STOPPED(null, Significance.ORDINARY),
     /** A probe no longer gets successful responses. The subject is its target. */
-    ANSWERS_STOPPED(Phase.CAUSE, Weight.TROUBLE),
+    ANSWERS_STOPPED(Phase.CAUSE, Significance.TROUBLE),
     /** A probe gets successful responses again. */
-    ANSWERS_BACK(Phase.ANSWER, Weight.ORDINARY),
+    ANSWERS_BACK(Phase.ANSWER, Significance.ORDINARY),
 
     /** A health check failed on a server that is still considered up. */
-    SERVER_FAILING(Phase.CAUSE, Weight.SIGN),
+    SERVER_FAILING(Phase.CAUSE, Significance.SIGN),
     /** A server was marked down because its health checks failed. */
-    SERVER_DOWN(Phase.DETECTION, Weight.TROUBLE),
+    SERVER_DOWN(Phase.DETECTION, Significance.TROUBLE),
     /** An operator or an agent check took a server out of rotation. */
-    SERVER_SET_ASIDE(Phase.CAUSE, Weight.SIGN),
+    SERVER_SET_ASIDE(Phase.CAUSE, Significance.SIGN),
     /** A server was marked up. */
-    SERVER_UP(null, Weight.ORDINARY),
+    SERVER_UP(null, Significance.ORDINARY),
     /** A backend has no available server. */
-    NO_SERVER(Phase.DETECTION, Weight.TROUBLE),
+    NO_SERVER(Phase.DETECTION, Significance.TROUBLE),
     /** A backend has an available server again. */
-    SERVERS_BACK(Phase.TAKEOVER, Weight.ORDINARY),
+    SERVERS_BACK(Phase.TAKEOVER, Significance.ORDINARY),
     /** Requests to a backend were retried, redispatched or queued; none failed. */
-    REQUESTS_SAVED(null, Weight.SIGN),
+    REQUESTS_SAVED(null, Significance.SIGN),
     /** Requests to a backend failed. */
-    REQUESTS_LOST(null, Weight.SIGN),
+    REQUESTS_LOST(null, Significance.SIGN),
 
     /** A monitored service is down. */
-    SERVICE_DOWN(Phase.DETECTION, Weight.TROUBLE),
+    SERVICE_DOWN(Phase.DETECTION, Significance.TROUBLE),
     /** A monitored service is up again. */
-    SERVICE_BACK(null, Weight.ORDINARY),
+    SERVICE_BACK(null, Significance.ORDINARY),
 
     /** The VRRP master was silent for too long. The subject is the virtual router. */
-    MASTER_LOST(Phase.DETECTION, Weight.TROUBLE),
+    MASTER_LOST(Phase.DETECTION, Significance.TROUBLE),
     /** The VRRP master resigned, because it was stopped or killed. */
-    MASTER_RESIGNED(Phase.CAUSE, Weight.MOVE),
+    MASTER_RESIGNED(Phase.CAUSE, Significance.MOVE),
     /** A machine preempted a master of lower priority. */
-    MASTER_OUTRANKED(Phase.CAUSE, Weight.MOVE),
+    MASTER_OUTRANKED(Phase.CAUSE, Significance.MOVE),
     /** A machine now holds the virtual IPs. */
-    ADDRESS_HELD(Phase.ADDRESS, Weight.ORDINARY),
+    ADDRESS_HELD(Phase.ADDRESS, Significance.ORDINARY),
     /** A machine released the virtual IPs, to another machine or on shutdown. */
-    ADDRESS_GIVEN_UP(null, Weight.ORDINARY),
+    ADDRESS_GIVEN_UP(null, Significance.ORDINARY),
     /** A machine must release the virtual IPs because a link, check or other tracked object failed. */
-    ROUTER_FAULT(Phase.CAUSE, Weight.TROUBLE),
+    ROUTER_FAULT(Phase.CAUSE, Significance.TROUBLE),
     /** The same fault on a machine that did not hold the virtual IPs; it cannot take over. */
-    ROUTER_UNFIT(null, Weight.ORDINARY),
+    ROUTER_UNFIT(null, Significance.ORDINARY),
 
     /** A node receives no heartbeats from a peer. */
-    PEER_LOST(Phase.DETECTION, Weight.TROUBLE),
+    PEER_LOST(Phase.DETECTION, Significance.TROUBLE),
     /** One of several links between two nodes is down. */
-    LINK_LOST(Phase.DETECTION, Weight.SIGN),
+    LINK_LOST(Phase.DETECTION, Significance.SIGN),
     /** A link between two nodes is up again. */
-    LINK_BACK(null, Weight.ORDINARY),
+    LINK_BACK(null, Significance.ORDINARY),
     /** The cluster agreed to suspect a node, which receives no further lease grants. */
-    NODE_SUSPECT(Phase.DECISION, Weight.SIGN),
+    NODE_SUSPECT(Phase.DECISION, Significance.SIGN),
     /** The cluster agreed that a node is lost. */
-    NODE_LOST(Phase.DECISION, Weight.TROUBLE),
+    NODE_LOST(Phase.DECISION, Significance.TROUBLE),
     /** A node left gracefully. */
-    NODE_LEFT(Phase.CAUSE, Weight.MOVE),
+    NODE_LEFT(Phase.CAUSE, Significance.MOVE),
     /** A node is online. */
-    NODE_UP(null, Weight.ORDINARY),
+    NODE_UP(null, Significance.ORDINARY),
     /** The leader changed. */
-    LEADER(Phase.DECISION, Weight.ORDINARY),
+    LEADER(Phase.DECISION, Significance.ORDINARY),
     /** A node's lease expired because no majority responds; it may no longer run resources. */
-    LEASE_LAPSED(Phase.DETECTION, Weight.TROUBLE),
+    LEASE_LAPSED(Phase.DETECTION, Significance.TROUBLE),
     /** The watchdog stopped the resources of a node that had no lease. */
-    GUARD_STOPPED(Phase.FENCING, Weight.TROUBLE),
+    GUARD_STOPPED(Phase.FENCING, Significance.TROUBLE),
     /** A node was fenced. */
-    FENCED(Phase.FENCING, Weight.TROUBLE),
+    FENCED(Phase.FENCING, Significance.TROUBLE),
     /** A node could not be fenced. */
-    FENCING_FAILED(Phase.FENCING, Weight.TROUBLE),
+    FENCING_FAILED(Phase.FENCING, Significance.TROUBLE),
     /** The leader scheduled operations. */
-    DECISION(Phase.DECISION, Weight.ORDINARY),
+    DECISION(Phase.DECISION, Significance.ORDINARY),
     /** A two-node cluster is down to one node, or has no majority. */
-    DEGRADED(Phase.DECISION, Weight.SIGN),
+    DEGRADED(Phase.DECISION, Significance.SIGN),
     /** A resource is being started, promoted, demoted or stopped. */
-    OPERATION_BEGUN(null, Weight.ORDINARY),
+    OPERATION_BEGUN(null, Significance.ORDINARY),
     /** A resource operation completed. */
-    OPERATION_DONE(Phase.TAKEOVER, Weight.ORDINARY),
+    OPERATION_DONE(Phase.TAKEOVER, Significance.ORDINARY),
     /** A resource is in the wrong state, or an operation on it failed. */
-    RESOURCE_FAILED(Phase.DETECTION, Weight.TROUBLE),
+    RESOURCE_FAILED(Phase.DETECTION, Significance.TROUBLE),
     /** The configuration or the membership was changed. */
-    CONFIGURATION(Phase.CAUSE, Weight.SIGN),
+    CONFIGURATION(Phase.CAUSE, Significance.SIGN),
 
     /** Events were dropped because the disk was full or too slow. */
-    EVENTS_LOST(null, Weight.ORDINARY);
+    EVENTS_LOST(null, Significance.ORDINARY);
 
     /** The significance of an event for incident detection. */
-    public enum Weight {
+    public enum Significance {
         /** Joins an ongoing incident but never starts one. */
         ORDINARY,
         /** May be the first event of an incident, but is not an incident by itself. */
@@ -112,11 +112,11 @@ public enum EventKind {
     }
 
     private final @Nullable Phase phase;
-    private final Weight weight;
+    private final Significance significance;
 
-    EventKind(@Nullable Phase phase, Weight weight) {
+    EventKind(@Nullable Phase phase, Significance significance) {
         this.phase = phase;
-        this.weight = weight;
+        this.significance = significance;
     }
 
     /** Returns the failover phase that this event marks, or null if it marks none. */
@@ -124,8 +124,8 @@ public enum EventKind {
         return phase;
     }
 
-    public Weight weight() {
-        return weight;
+    public Significance significance() {
+        return significance;
     }
 
     /** Returns the kind of event whose condition this one ends for the same subject, or null. */
@@ -142,7 +142,7 @@ public enum EventKind {
     }
 
     /** Returns the kind of loss from which this event marks the subject's recovery, or null. */
-    public @Nullable EventKind bringsBack() {
+    public @Nullable EventKind recoversFrom() {
         return switch (this) {
             case SERVER_UP -> SERVER_DOWN;
             case NODE_UP -> NODE_LOST;
@@ -151,7 +151,7 @@ public enum EventKind {
     }
 
     /** Returns whether the event results from an intentional change. */
-    public boolean isWanted() {
+    public boolean isIntentional() {
         return switch (this) {
             case PROCESS_STOPPED, SERVER_SET_ASIDE, MASTER_OUTRANKED, NODE_LEFT, CONFIGURATION ->
                     true;

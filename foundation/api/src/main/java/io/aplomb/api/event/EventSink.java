@@ -11,16 +11,16 @@ public interface EventSink {
     EventSink NONE = (_, _, _, _) -> {};
 
     /** Emits an event that is happening now. @param subject the server, address, node or resource concerned @param text free-form details; may be empty */
-    void tell(EventKind kind, String subject, String text, Map<Figure, Long> figures);
+    void emit(EventKind kind, String subject, String text, Map<Measurement, Long> measurements);
 
     /** Emits an event that happened earlier. @param ago the age of the event; the default implementation ignores it */
-    default void tellOf(
-            Duration ago, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
-        tell(kind, subject, text, figures);
+    default void emitPast(
+            Duration ago, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+        emit(kind, subject, text, measurements);
     }
 
     /** Emits an event without measurements. */
-    default void tell(EventKind kind, String subject, String text) {
-        tell(kind, subject, text, Map.of());
+    default void emit(EventKind kind, String subject, String text) {
+        emit(kind, subject, text, Map.of());
     }
 }

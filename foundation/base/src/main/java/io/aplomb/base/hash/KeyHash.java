@@ -11,8 +11,8 @@ public enum KeyHash {
         @Override
         public long hash(byte[] key) {
             int hash = 0;
-            for (byte octet : key) {
-                hash = (octet & 0xFF) + (hash << 6) + (hash << 16) - hash;
+            for (byte b : key) {
+                hash = (b & 0xFF) + (hash << 6) + (hash << 16) - hash;
             }
             return hash & UNSIGNED;
         }
@@ -22,8 +22,8 @@ public enum KeyHash {
         @Override
         public long hash(byte[] key) {
             int hash = 5381;
-            for (byte octet : key) {
-                hash = (hash << 5) + hash + (octet & 0xFF);
+            for (byte b : key) {
+                hash = (hash << 5) + hash + (b & 0xFF);
             }
             return hash & UNSIGNED;
         }
@@ -36,8 +36,8 @@ public enum KeyHash {
             int second = 0x5CA6953A;
             int firstStep = 6;
             int secondStep = 18;
-            for (byte octet : key) {
-                int value = octet & 0xFF;
+            for (byte b : key) {
+                int value = b & 0xFF;
                 first = ~(first ^ value);
                 second = ~(second + value);
                 int rotated = Integer.rotateLeft(second, firstStep);

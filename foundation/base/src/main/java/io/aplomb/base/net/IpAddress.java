@@ -40,11 +40,11 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
     }
 
     /** Returns the address for 4 or 16 bytes in network order. @throws IllegalArgumentException for any other length */
-    public static IpAddress ofBytes(byte[] octets) {
-        return switch (octets.length) {
-            case 4 -> new IpAddress(false, 0, bits(octets, 0, 4));
-            case 16 -> new IpAddress(true, bits(octets, 0, 8), bits(octets, 8, 8));
-            default -> throw new IllegalArgumentException("expected 4 or 16 bytes, got " + octets.length);
+    public static IpAddress ofBytes(byte[] bytes) {
+        return switch (bytes.length) {
+            case 4 -> new IpAddress(false, 0, bits(bytes, 0, 4));
+            case 16 -> new IpAddress(true, bits(bytes, 0, 8), bits(bytes, 8, 8));
+            default -> throw new IllegalArgumentException("expected 4 or 16 bytes, got " + bytes.length);
         };
     }
 
@@ -66,12 +66,12 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
 
     /** Returns the 4 or 16 bytes of the address in network order. */
     public byte[] toBytes() {
-        byte[] octets = new byte[v6 ? 16 : 4];
-        for (int i = 0; i < octets.length; i++) {
-            octets[octets.length - 1 - i] =
+        byte[] bytes = new byte[v6 ? 16 : 4];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[bytes.length - 1 - i] =
                     (byte) (i < 8 ? low >>> (8 * i) : high >>> (8 * (i - 8)));
         }
-        return octets;
+        return bytes;
     }
 
     /** Returns the bits of an IPv4 address, or the last 32 bits of an IPv6 address, in network order. */
@@ -142,10 +142,10 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return count >= 64 ? -1 : -1L << (64 - count);
     }
 
-    private static long bits(byte[] octets, int offset, int count) {
+    private static long bits(byte[] bytes, int offset, int count) {
         long value = 0;
         for (int i = 0; i < count; i++) {
-            value = (value << 8) | (octets[offset + i] & 0xFF);
+            value = (value << 8) | (bytes[offset + i] & 0xFF);
         }
         return value;
     }

@@ -14,11 +14,11 @@ final class IpText {
         int at = 0;
         for (int part = 0; part < 4; part++) {
             int end = part == 3 ? text.length() : text.indexOf('.', at);
-            int octet = end < 0 ? -1 : decimalOctet(text, at, end);
-            if (octet < 0) {
+            int b = end < 0 ? -1 : decimalByte(text, at, end);
+            if (b < 0) {
                 return null;
             }
-            bits = bits << 8 | octet;
+            bits = bits << 8 | b;
             at = end + 1;
         }
         return IpAddress.v4((int) bits);
@@ -81,7 +81,7 @@ final class IpText {
         return out.toString();
     }
 
-    private static int decimalOctet(String text, int from, int to) {
+    private static int decimalByte(String text, int from, int to) {
         if (to <= from || to - from > 3) {
             return -1;
         }
@@ -101,21 +101,21 @@ final class IpText {
         if (text.isEmpty()) {
             return new int[0];
         }
-        String[] words = text.split(":", -1);
-        boolean dotted = words[words.length - 1].indexOf('.') >= 0;
-        int count = words.length + (dotted ? 1 : 0);
+        String[] fields = text.split(":", -1);
+        boolean dotted = fields[fields.length - 1].indexOf('.') >= 0;
+        int count = fields.length + (dotted ? 1 : 0);
         if (count > GROUPS) {
             return null;
         }
         int[] groups = new int[count];
-        for (int i = 0; i < words.length - (dotted ? 1 : 0); i++) {
-            groups[i] = hexGroup(words[i]);
+        for (int i = 0; i < fields.length - (dotted ? 1 : 0); i++) {
+            groups[i] = hexGroup(fields[i]);
             if (groups[i] < 0) {
                 return null;
             }
         }
         if (dotted) {
-            IpAddress embedded = parseV4(words[words.length - 1]);
+            IpAddress embedded = parseV4(fields[fields.length - 1]);
             if (embedded == null) {
                 return null;
             }

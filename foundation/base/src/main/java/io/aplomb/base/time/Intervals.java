@@ -58,7 +58,7 @@ public final class Intervals {
         } else if (!hasUnit(text, unit, "s") && unit < text.length()) {
             return -1;
         }
-        Numbers.Whole number = Numbers.whole(text, start);
+        LibcNumbers.ParsedLong number = LibcNumbers.parseLong(text, start);
         if (!number.found()) {
             return -1;
         }

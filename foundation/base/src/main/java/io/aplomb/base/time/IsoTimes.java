@@ -70,12 +70,12 @@ public final class IsoTimes {
                 return Optional.empty();
             }
             Matcher before = DATE_CHARACTERS.matcher(text);
-            int behind = before.lookingAt() ? before.end() : 0;
+            int dateEnd = before.lookingAt() ? before.end() : 0;
             boolean timed =
-                    behind < text.length()
-                            && (text.charAt(behind) == ' ' || text.charAt(behind) == 'T');
+                    dateEnd < text.length()
+                            && (text.charAt(dateEnd) == ' ' || text.charAt(dateEnd) == 'T');
             return timed
-                    ? withTime(date, text.substring(behind + 1), localZone)
+                    ? withTime(date, text.substring(dateEnd + 1), localZone)
                     : Optional.of(date.atStartOfDay().atOffset(ZoneOffset.UTC));
         } catch (DateTimeException invalid) {
             return Optional.empty();
@@ -157,7 +157,7 @@ public final class IsoTimes {
             OptionalInt seconds = secondsOfDay(text.substring(1));
             return seconds.isPresent() ? OptionalInt.of(-seconds.getAsInt()) : seconds;
         }
-        boolean bare = !text.isEmpty() && Numbers.isDigit(text.charAt(0));
+        boolean bare = !text.isEmpty() && LibcNumbers.isDigit(text.charAt(0));
         return bare ? secondsOfDay(text) : OptionalInt.of(0);
     }
 

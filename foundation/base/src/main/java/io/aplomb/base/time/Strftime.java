@@ -87,10 +87,10 @@ public final class Strftime {
             case 'g' -> pad(out, weekYear % 100, 2, '0');
             case 'G' -> out.append(weekYear);
             case 'H' -> pad(out, date.getHour(), 2, '0');
-            case 'I' -> pad(out, twelve(date), 2, '0');
+            case 'I' -> pad(out, hour12(date), 2, '0');
             case 'j' -> pad(out, date.getDayOfYear(), 3, '0');
             case 'k' -> pad(out, date.getHour(), 2, ' ');
-            case 'l' -> pad(out, twelve(date), 2, ' ');
+            case 'l' -> pad(out, hour12(date), 2, ' ');
             case 'm' -> pad(out, date.getMonthValue(), 2, '0');
             case 'M' -> pad(out, date.getMinute(), 2, '0');
             case 's' -> out.append(date.toEpochSecond());
@@ -124,7 +124,7 @@ public final class Strftime {
         return !format.isEmpty();
     }
 
-    private static int twelve(ZonedDateTime date) {
+    private static int hour12(ZonedDateTime date) {
         return date.getHour() % 12 == 0 ? 12 : date.getHour() % 12;
     }
 
@@ -149,8 +149,8 @@ public final class Strftime {
                 .formatted(minutes < 0 ? "-" : "+", Math.abs(minutes) / 60, Math.abs(minutes) % 60);
     }
 
-    private static void pad(StringBuilder out, int number, int width, char with) {
+    private static void pad(StringBuilder out, int number, int width, char padChar) {
         String digits = Integer.toString(number);
-        out.repeat(with, Math.max(0, width - digits.length())).append(digits);
+        out.repeat(padChar, Math.max(0, width - digits.length())).append(digits);
     }
 }

@@ -14,13 +14,13 @@ class HostAddressTest {
         "2001:db8::1/64, 2001:db8::1/64",
         "2001:db8::1, 2001:db8::1/128"
     })
-    void text_isReadWithItsHostBits(String text, String written) {
+    void parse_validText_keepsHostBits(String text, String written) {
         assertThat(HostAddress.parse(text)).hasToString(written);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "192.168.1", "192.168.1.1/33", "192.168.1.1/", "::1/129", "a/24"})
-    void text_thatIsNone_isRefused(String text) {
+    void parse_invalidText_returnsNull(String text) {
         assertThat(HostAddress.parse(text)).isNull();
     }
 }

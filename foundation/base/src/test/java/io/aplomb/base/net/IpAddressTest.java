@@ -77,7 +77,7 @@ final class IpAddressTest {
         "1.2.3.4, 1.2.3.4",
         "2001:db8::1, ",
     })
-    void toV4_carriedAddress_isTakenOut(String text, String expected) {
+    void toV4_embeddedAddress_isExtracted(String text, String expected) {
         IpAddress address = IpAddress.parse(text);
         assertThat(address).isNotNull();
         IpAddress v4 = address == null ? null : address.toV4();

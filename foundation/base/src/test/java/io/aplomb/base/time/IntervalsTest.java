@@ -39,7 +39,7 @@ final class IntervalsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "-5", "5 days", "P", "P5", "P5X", ".", "s"})
-    void parse_noInterval_isEmptyAndZeroMilliseconds(String text) {
+    void parse_invalidInterval_isEmptyAndZeroMilliseconds(String text) {
         assertThat(Intervals.parse(text)).isEmpty();
         assertThat(Intervals.millis(text)).isZero();
         assertThat(Intervals.timeoutMillis(text)).isEqualTo(-1);
@@ -61,7 +61,7 @@ final class IntervalsTest {
     }
 
     @Test
-    void timeoutMillis_moreThanFits_isTheLargest() {
+    void timeoutMillis_overflow_isClamped() {
         assertThat(Intervals.timeoutMillis("9223372036854775807")).isEqualTo(Long.MAX_VALUE);
         assertThat(Intervals.timeoutMillis("99999999999999999999h")).isEqualTo(Long.MAX_VALUE);
     }

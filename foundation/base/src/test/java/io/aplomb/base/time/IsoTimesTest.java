@@ -70,7 +70,7 @@ final class IsoTimesTest {
                 "epochx",
                 "99999999999-01-01"
             })
-    void parse_noTime_isEmpty(String text) {
+    void parse_invalidTime_isEmpty(String text) {
         assertThat(IsoTimes.parse(text, TODAY)).isEmpty();
     }
 
@@ -109,7 +109,7 @@ final class IsoTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "P", "P ", "5S", "P5", "P5Q", "PX", "P1.5S"})
-    void durationSeconds_noDuration_isEmpty(String text) {
+    void durationSeconds_invalidDuration_isEmpty(String text) {
         assertThat(IsoTimes.durationSeconds(text)).isEmpty();
     }
 }

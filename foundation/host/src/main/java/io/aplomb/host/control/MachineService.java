@@ -7,6 +7,6 @@ import java.util.List;
 @FunctionalInterface
 public interface MachineService {
 
-    /** Handles a request. @param words the request without the service name @throws IOException with a message for the operator */
-    String answer(List<String> words) throws IOException;
+    /** Handles a request. @param arguments the request without the service name @throws IOException with a message for the operator */
+    String handle(List<String> arguments) throws IOException;
 }

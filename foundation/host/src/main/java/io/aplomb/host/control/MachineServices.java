@@ -1,7 +1,7 @@
 package io.aplomb.host.control;
 
 import io.aplomb.api.platform.Action;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Immutable registry of a machine's RPC services, which dispatches on the first argument of a request. */
 public final class MachineServices {
 
-    /** The service that executes an action on the machine's processes. Arguments: the action as JSON, then the user name. The response is an {@link Outcome}, or empty if the action applies to nothing there. */
+    /** The service that executes an action on the machine's processes. Arguments: the action as JSON, then the user name. The response is an {@link ActionOutcome}, or empty if the action applies to nothing there. */
     public static final String ACT = "act";
 
     private final Map<String, MachineService> byName;
@@ -22,8 +22,8 @@ public final class MachineServices {
 
     /** Returns the services that need only the control sockets. @param environment locates the control sockets */
     public static MachineServices of(Map<String, String> environment) {
-        Desks desks = new Desks(environment);
-        return new MachineServices(Map.of(ACT, words -> act(desks, words)));
+        ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
+        return new MachineServices(Map.of(ACT, arguments -> act(sockets, arguments)));
     }
 
     /** Returns a copy with one more service. */
@@ -33,20 +33,20 @@ public final class MachineServices {
         return new MachineServices(more);
     }
 
-    private static String act(Desks desks, List<String> words) throws IOException {
-        Optional<Outcome> outcome =
-                desks.act(PlatformJson.read(words.get(0), Action.class), words.get(1));
+    private static String act(ControlSocketDirectory sockets, List<String> arguments) throws IOException {
+        Optional<ActionOutcome> outcome =
+                sockets.act(PlatformJson.read(arguments.get(0), Action.class), arguments.get(1));
         return outcome.map(PlatformJson::write).orElse("");
     }
 
-    /** Dispatches a request. @param question the service name, followed by its arguments @throws IOException with a message for the operator */
-    public String answer(List<String> question) throws IOException {
-        MachineService service = question.isEmpty() ? null : byName.get(question.getFirst());
+    /** Dispatches a request. @param request the service name, followed by its arguments @throws IOException with a message for the operator */
+    public String handle(List<String> request) throws IOException {
+        MachineService service = request.isEmpty() ? null : byName.get(request.getFirst());
         if (service == null) {
             throw new IOException(
                     "this machine does not support the request '%s'; it may run an older version"
-                            .formatted(String.join(" ", question)));
+                            .formatted(String.join(" ", request)));
         }
-        return service.answer(question.subList(1, question.size()));
+        return service.handle(request.subList(1, request.size()));
     }
 }

@@ -31,8 +31,8 @@ public final class PlatformJson {
             new GsonBuilder()
                     .disableHtmlEscaping()
                     .serializeNulls()
-                    .registerTypeAdapterFactory(new Optionals())
-                    .registerTypeAdapter(Action.class, new Actions())
+                    .registerTypeAdapterFactory(new OptionalAdapterFactory())
+                    .registerTypeAdapter(Action.class, new ActionAdapter())
                     .create();
 
     private PlatformJson() {}
@@ -50,11 +50,11 @@ public final class PlatformJson {
                 throw new IOException("empty response instead of " + type.getSimpleName());
             }
             return value;
-        } catch (JsonParseException | NullPointerException | IllegalArgumentException foreign) {
+        } catch (JsonParseException | NullPointerException | IllegalArgumentException malformed) {
             throw new IOException(
                     "invalid %s, perhaps from another version: %s"
-                            .formatted(type.getSimpleName(), foreign.getMessage()),
-                    foreign);
+                            .formatted(type.getSimpleName(), malformed.getMessage()),
+                    malformed);
         } catch (RuntimeException refused) {
             // Gson wraps exceptions thrown by a record's constructor.
             throw new IOException(
@@ -63,7 +63,7 @@ public final class PlatformJson {
     }
 
     /** Writes an empty optional as an explicit null; if it were omitted, the record would be read back with a null component. */
-    private static final class Optionals implements TypeAdapterFactory {
+    private static final class OptionalAdapterFactory implements TypeAdapterFactory {
 
         @Override
         @SuppressWarnings("unchecked") // The type token guarantees that T is an Optional.
@@ -101,7 +101,7 @@ public final class PlatformJson {
     }
 
     /** Uses the record's simple name as the action's kind. */
-    private static final class Actions implements JsonSerializer<Action>, JsonDeserializer<Action> {
+    private static final class ActionAdapter implements JsonSerializer<Action>, JsonDeserializer<Action> {
 
         @Override
         public JsonElement serialize(Action action, Type type, JsonSerializationContext context) {

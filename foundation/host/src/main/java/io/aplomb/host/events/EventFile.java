@@ -26,12 +26,12 @@ final class EventFile implements Closeable {
     /** The limit on processes of one component that share a directory. */
     private static final int MAX_PROCESSES = 64;
 
-    static final String ENDING = ".events.jsonl";
+    static final String SUFFIX = ".events.jsonl";
 
     private final FileChannel lock;
     private final List<FileChannel> files;
     private int current;
-    private boolean torn;
+    private boolean partialLine;
 
     /** @param current the index of the file written last */
     private EventFile(FileChannel lock, List<FileChannel> files, int current) {
@@ -41,14 +41,14 @@ final class EventFile implements Closeable {
     }
 
     /** Opens the first free pair of files for a component. @throws IOException if the directory cannot be created or written, or all pairs are taken */
-    static EventFile open(Path folder, String component) throws IOException {
-        Path _ = Files.createDirectories(folder);
+    static EventFile open(Path directory, String component) throws IOException {
+        Path _ = Files.createDirectories(directory);
         for (int i = 1; i <= MAX_PROCESSES; i++) {
             String name = i == 1 ? component : component + '-' + i;
-            FileChannel lock = locked(folder.resolve(name + ".lock"));
+            FileChannel lock = locked(directory.resolve(name + ".lock"));
             if (lock != null) {
-                Path first = folder.resolve(name + ".1" + ENDING);
-                Path second = folder.resolve(name + ".2" + ENDING);
+                Path first = directory.resolve(name + ".1" + SUFFIX);
+                Path second = directory.resolve(name + ".2" + SUFFIX);
                 List<FileChannel> files = List.of(append(first), append(second));
                 int newer =
                         Files.getLastModifiedTime(first)
@@ -59,7 +59,7 @@ final class EventFile implements Closeable {
                 return new EventFile(lock, files, newer);
             }
         }
-        throw new IOException(folder + ": " + MAX_PROCESSES + " processes are already writing there");
+        throw new IOException(directory + ": " + MAX_PROCESSES + " processes are already writing there");
     }
 
     private static FileChannel append(Path file) throws IOException {
@@ -89,13 +89,13 @@ final class EventFile implements Closeable {
             current = 1 - current;
             FileChannel _ = files.get(current).truncate(0);
         }
-        String line = (torn ? "\n" : "") + event;
-        ByteBuffer octets = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
-        torn = true;
-        while (octets.hasRemaining()) {
-            int _ = files.get(current).write(octets);
+        String line = (partialLine ? "\n" : "") + event;
+        ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
+        partialLine = true;
+        while (bytes.hasRemaining()) {
+            int _ = files.get(current).write(bytes);
         }
-        torn = false;
+        partialLine = false;
     }
 
     @Override

@@ -17,18 +17,18 @@ public final class EventHistory {
     private EventHistory() {}
 
     /** Returns all events in the given files and directories, unordered. Skips invalid lines, such as the last line of a killed process or those of newer versions. @throws IOException if a file cannot be read */
-    public static List<Event> read(List<Path> places) throws IOException {
+    public static List<Event> read(List<Path> paths) throws IOException {
         List<Event> events = new ArrayList<>();
-        for (Path place : places) {
-            if (Files.isDirectory(place)) {
+        for (Path path : paths) {
+            if (Files.isDirectory(path)) {
                 try (DirectoryStream<Path> files =
-                        Files.newDirectoryStream(place, "*" + EventFile.ENDING)) {
+                        Files.newDirectoryStream(path, "*" + EventFile.SUFFIX)) {
                     for (Path file : files) {
                         read(file, events);
                     }
                 }
             } else {
-                read(place, events);
+                read(path, events);
             }
         }
         return events;
@@ -46,14 +46,14 @@ public final class EventHistory {
 
     /** Returns the events recorded for an environment as JSON lines; empty if there are none. @throws IOException if a file cannot be read */
     public static String lines(Map<String, String> environment) throws IOException {
-        Optional<Path> folder = EventFolder.of(environment).filter(Files::isDirectory);
-        return lines(folder.stream().toList());
+        Optional<Path> directory = EventDirectory.of(environment).filter(Files::isDirectory);
+        return lines(directory.stream().toList());
     }
 
     /** Returns the events in the given files and directories as JSON lines. @throws IOException if a file cannot be read */
-    public static String lines(List<Path> places) throws IOException {
+    public static String lines(List<Path> paths) throws IOException {
         StringBuilder lines = new StringBuilder();
-        for (Event event : read(places)) {
+        for (Event event : read(paths)) {
             lines.append(EventLines.line(event));
         }
         return lines.toString();

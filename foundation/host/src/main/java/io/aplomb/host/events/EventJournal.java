@@ -3,8 +3,8 @@ package io.aplomb.host.events;
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.EventSink;
-import io.aplomb.api.event.Figure;
-import io.aplomb.api.event.Moment;
+import io.aplomb.api.event.Measurement;
+import io.aplomb.api.event.EventTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
     /** Far more than a failover produces; bounds the memory used while the disk hangs. */
     private static final int MAX_WAITING = 4096;
 
-    private static final Duration LAST_WORDS = Duration.ofMillis(500);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
@@ -59,8 +59,8 @@ public final class EventJournal implements EventSink, AutoCloseable {
     public static EventJournal open(Map<String, String> environment, String component) {
         EventFile file = null;
         try {
-            Optional<Path> folder = EventFolder.of(environment);
-            file = folder.isEmpty() ? null : EventFile.open(folder.get(), component);
+            Optional<Path> directory = EventDirectory.of(environment);
+            file = directory.isEmpty() ? null : EventFile.open(directory.get(), component);
         } catch (IOException refused) {
             LOG.debug("no timeline is written: {}", refused.toString());
         }
@@ -83,19 +83,19 @@ public final class EventJournal implements EventSink, AutoCloseable {
     }
 
     @Override
-    public void tell(EventKind kind, String subject, String text, Map<Figure, Long> figures) {
-        tell(System.nanoTime(), kind, subject, text, figures);
+    public void emit(EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+        emit(System.nanoTime(), kind, subject, text, measurements);
     }
 
     @Override
-    public void tellOf(
-            Duration ago, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
-        tell(System.nanoTime() - ago.toNanos(), kind, subject, text, figures);
+    public void emitPast(
+            Duration ago, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
+        emit(System.nanoTime() - ago.toNanos(), kind, subject, text, measurements);
     }
 
     /** Emits an event that happened earlier. @param atNs its time according to {@link System#nanoTime} */
-    public void tell(
-            long atNs, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+    public void emit(
+            long atNs, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
         if (writer == null) {
             return;
         }
@@ -104,15 +104,15 @@ public final class EventJournal implements EventSink, AutoCloseable {
             lost.incrementAndGet();
             return;
         }
-        waiting.add(event(atNs, kind, subject, text, figures));
+        waiting.add(event(atNs, kind, subject, text, measurements));
         LockSupport.unpark(writer);
     }
 
     private Event event(
-            long atNs, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+            long atNs, EventKind kind, String subject, String text, Map<Measurement, Long> measurements) {
         long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNs);
-        Moment at = new Moment(System.currentTimeMillis() - agoMs, atNs, boot);
-        return new Event(at, node, component, kind, subject, text, figures);
+        EventTime at = new EventTime(System.currentTimeMillis() - agoMs, atNs, boot);
+        return new Event(at, node, component, kind, subject, text, measurements);
     }
 
     private void write(EventFile file) {
@@ -134,7 +134,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
         long unwritten = lost.get();
         try {
             if (unwritten > 0) {
-                Map<Figure, Long> figures = Map.of(Figure.EVENTS_LOST, unwritten);
+                Map<Measurement, Long> measurements = Map.of(Measurement.EVENTS_LOST, unwritten);
                 file.append(
                         EventLines.line(
                                 event(
@@ -142,7 +142,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
                                         EventKind.EVENTS_LOST,
                                         component,
                                         "",
-                                        figures)));
+                                        measurements)));
                 lost.addAndGet(-unwritten);
             }
             file.append(EventLines.line(event));
@@ -162,8 +162,8 @@ public final class EventJournal implements EventSink, AutoCloseable {
         }
         LockSupport.unpark(writer);
         try {
-            boolean _ = writer.join(LAST_WORDS);
-        } catch (InterruptedException asked) {
+            boolean _ = writer.join(FLUSH_TIMEOUT);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -7,9 +7,9 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Figure;
-import io.aplomb.api.event.Moment;
-import io.aplomb.host.json.Json;
+import io.aplomb.api.event.Measurement;
+import io.aplomb.api.event.EventTime;
+import io.aplomb.host.json.SimpleJsonWriter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -30,14 +30,14 @@ public final class EventLines {
     private static final String KIND = "kind";
     private static final String SUBJECT = "subject";
     private static final String TEXT = "text";
-    private static final String FIGURES = "figures";
+    private static final String MEASUREMENTS = "figures";
 
     private EventLines() {}
 
     /** Serializes an event, with a line terminator. */
     static String line(Event event) {
         StringBuilder line = new StringBuilder();
-        Json.write(line, members(event));
+        SimpleJsonWriter.write(line, members(event));
         return line.append('\n').toString();
     }
 
@@ -54,19 +54,19 @@ public final class EventLines {
         if (!event.text().isEmpty()) {
             members.put(TEXT, event.text());
         }
-        if (!event.figures().isEmpty()) {
-            members.put(FIGURES, figures(event.figures()));
+        if (!event.measurements().isEmpty()) {
+            members.put(MEASUREMENTS, measurements(event.measurements()));
         }
         return members;
     }
 
     /** Returns measurements by their JSON names. */
-    public static Map<String, Object> figures(Map<Figure, Long> figures) {
+    public static Map<String, Object> measurements(Map<Measurement, Long> measurements) {
         Map<String, Object> named = new LinkedHashMap<>();
-        for (Figure figure : Figure.values()) {
-            Long value = figures.get(figure);
+        for (Measurement measurement : Measurement.values()) {
+            Long value = measurements.get(measurement);
             if (value != null) {
-                named.put(name(figure), value);
+                named.put(name(measurement), value);
             }
         }
         return named;
@@ -78,16 +78,16 @@ public final class EventLines {
             if (!(JsonParser.parseString(line) instanceof JsonObject json)) {
                 return Optional.empty();
             }
-            Map<Figure, Long> figures = new EnumMap<>(Figure.class);
-            if (json.get(FIGURES) instanceof JsonObject named) {
+            Map<Measurement, Long> measurements = new EnumMap<>(Measurement.class);
+            if (json.get(MEASUREMENTS) instanceof JsonObject named) {
                 named.asMap()
                         .forEach(
                                 (name, value) ->
-                                        figures.put(constant(Figure.class, name), number(value)));
+                                        measurements.put(constant(Measurement.class, name), number(value)));
             }
             return Optional.of(
                     new Event(
-                            new Moment(
+                            new EventTime(
                                     Instant.parse(text(json.get(TIME))).toEpochMilli(),
                                     number(json.get(MONOTONIC)),
                                     text(json.get(BOOT))),
@@ -96,7 +96,7 @@ public final class EventLines {
                             constant(EventKind.class, text(json.get(KIND))),
                             text(json.get(SUBJECT)),
                             json.has(TEXT) ? text(json.get(TEXT)) : "",
-                            figures));
+                            measurements));
         } catch (JsonParseException | IllegalArgumentException | DateTimeException unknown) {
             return Optional.empty();
         }

@@ -64,7 +64,7 @@ final class JsonLayout extends LayoutBase<ILoggingEvent> {
         switch (value) {
             case Integer number -> json.append(number.intValue());
             case Long number -> json.append(number.longValue());
-            case Boolean truth -> json.append(truth.booleanValue());
+            case Boolean flag -> json.append(flag.booleanValue());
             case null -> json.append("null");
             default -> string(json, String.valueOf(value));
         }

@@ -9,10 +9,10 @@ import java.util.List;
 public record LogLine(long atMs, String text) {
 
     /** Merges the lines of several processes in time order, keeping only the newest if there are too many. */
-    public static List<LogLine> merged(Collection<List<LogLine>> processes, int most) {
+    public static List<LogLine> merged(Collection<List<LogLine>> processes, int maxLines) {
         List<LogLine> all = new ArrayList<>();
         processes.forEach(all::addAll);
         all.sort(Comparator.comparingLong(LogLine::atMs));
-        return List.copyOf(all.subList(Math.max(0, all.size() - most), all.size()));
+        return List.copyOf(all.subList(Math.max(0, all.size() - maxLines), all.size()));
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Configures logging to standard error, syslog or both. The configuration is programmatic, which avoids a file lookup and an XML parser at startup. <p>Logback loads this class as its configurator service, so logging is initialized only once. */
 public final class Logging extends ContextAwareBase implements Configurator {
 
-    private static volatile Setup chosen =
+    private static volatile Setup current =
             new Setup(LogFormat.HUMAN, Optional.empty(), true, false);
 
     /** The logging settings. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
@@ -30,18 +30,18 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     /** Sets the format for standard error. May be called before the first logger is used, or at any later time. */
     public static void use(LogFormat format) {
-        Setup now = chosen;
-        become(new Setup(format, now.syslog(), now.console(), now.details()));
+        Setup previous = current;
+        apply(new Setup(format, previous.syslog(), previous.console(), previous.details()));
     }
 
     /** Sets the destinations and verbosity. May be called at any time. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
     public static void use(Optional<Syslog> syslog, boolean console, boolean details) {
-        become(new Setup(chosen.format(), syslog, console, details));
+        apply(new Setup(current.format(), syslog, console, details));
     }
 
-    private static void become(Setup next) {
-        boolean changes = !next.equals(chosen);
-        chosen = next;
+    private static void apply(Setup next) {
+        boolean changes = !next.equals(current);
+        current = next;
         if (changes && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             install(context, next);
         }
@@ -49,7 +49,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        install(context, chosen);
+        install(context, current);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
@@ -62,19 +62,19 @@ public final class Logging extends ContextAwareBase implements Configurator {
         }
         // Ratis warns continuously while a node is down; the store logs what is relevant.
         context.getLogger("org.apache.ratis").setLevel(setup.details() ? Level.WARN : Level.ERROR);
-        var recent = new RecentLines.Keeper();
+        var recent = new RecentLines.BufferAppender();
         recent.setContext(context);
         recent.start();
         root.addAppender(recent);
         if (setup.console()) {
             root.addAppender(console(context, setup.format()));
         }
-        setup.syslog().ifPresent(where -> root.addAppender(syslog(context, where)));
+        setup.syslog().ifPresent(target -> root.addAppender(syslog(context, target)));
     }
 
-    private static Appender<ILoggingEvent> syslog(LoggerContext context, Syslog where) {
+    private static Appender<ILoggingEvent> syslog(LoggerContext context, Syslog target) {
         var appender =
-                new SyslogAppender(where, ProcessHandle.current().pid(), ZoneId.systemDefault());
+                new SyslogAppender(target, ProcessHandle.current().pid(), ZoneId.systemDefault());
         appender.setContext(context);
         appender.start();
         return appender;

@@ -32,7 +32,7 @@ public final class RecentLines {
     }
 
     /** The appender that fills the buffer. */
-    static final class Keeper extends AppenderBase<ILoggingEvent> {
+    static final class BufferAppender extends AppenderBase<ILoggingEvent> {
         private final HumanLayout layout = new HumanLayout(false);
 
         @Override

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public record Syslog(Path socket, int facility, String tag) {
 
     /** The standard syslog socket on Linux. */
-    public static final Path USUAL_SOCKET = Path.of("/dev/log");
+    public static final Path DEFAULT_SOCKET = Path.of("/dev/log");
 
     public static final int USER = 1;
     public static final int DAEMON = 3;
@@ -19,8 +19,8 @@ public record Syslog(Path socket, int facility, String tag) {
     private static final Pattern LOCAL = Pattern.compile("(?:local)?([0-7])");
 
     /** Parses a facility as keepalived's {@code -S} does: {@code 0} to {@code 7}, {@code local0} to {@code local7}, {@code user} or {@code daemon}. Returns empty for anything else. */
-    public static OptionalInt facility(String word) {
-        String lower = word.toLowerCase(Locale.ROOT);
+    public static OptionalInt facility(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
         Matcher local = LOCAL.matcher(lower);
         if (local.matches()) {
             return OptionalInt.of(LOCAL0 + Integer.parseInt(local.group(1)));

@@ -31,11 +31,11 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
     private @Nullable RawSocket socket;
     private long lost;
 
-    SyslogAppender(Syslog where, long pid, ZoneId zone) {
-        this.facility = where.facility();
-        this.tag = where.tag();
+    SyslogAppender(Syslog target, long pid, ZoneId zone) {
+        this.facility = target.facility();
+        this.tag = target.tag();
         this.pid = pid;
-        this.address = SocketAddresses.unix(where.socket());
+        this.address = SocketAddresses.unix(target.socket());
         this.time = DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.ENGLISH).withZone(zone);
     }
 
@@ -48,10 +48,10 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
         }
         text.lines()
                 .filter(line -> !line.isBlank())
-                .forEach(line -> tell(event.getInstant(), severity, line));
+                .forEach(line -> log(event.getInstant(), severity, line));
     }
 
-    private void tell(Instant when, int severity, String text) {
+    private void log(Instant when, int severity, String text) {
         if (lost > 0 && send(when, WARNING, lost + " log lines were lost")) {
             lost = 0;
         }
@@ -64,9 +64,9 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
         String line =
                 "<%d>%s %s[%d]: %s"
                         .formatted(facility * 8 + severity, time.format(when), tag, pid, text);
-        byte[] octets = line.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         try {
-            opened().send(Arrays.copyOf(octets, Math.min(octets.length, LONGEST_BYTES)), address);
+            opened().send(Arrays.copyOf(bytes, Math.min(bytes.length, LONGEST_BYTES)), address);
             return true;
         } catch (SystemCallException refused) {
             return false;

@@ -21,12 +21,12 @@ public final class Daemon {
     private Daemon() {}
 
     /** The result of launching the background process. */
-    public sealed interface Outcome {
+    public sealed interface LaunchResult {
         /** The child is serving. */
-        record Ready(int pid) implements Outcome {}
+        record Ready(int pid) implements LaunchResult {}
 
         /** The child exited or gave up before serving. {@code reason} is empty if it printed the reason itself. */
-        record Failed(String reason) implements Outcome {}
+        record Failed(String reason) implements LaunchResult {}
     }
 
     /** The child's end of the pipe. Call either {@link #ready} or {@link #failed}, once. */
@@ -67,7 +67,7 @@ public final class Daemon {
     }
 
     /** Starts the child and blocks until it is serving or has failed. */
-    public static Outcome launch() throws IOException {
+    public static LaunchResult launch() throws IOException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         int pid;
         try {
@@ -76,8 +76,8 @@ public final class Daemon {
         } finally {
             Descriptors.close(pipe.writeFd());
         }
-        String answer = readAll(pipe.readFd());
-        return answer.equals(READY) ? new Outcome.Ready(pid) : new Outcome.Failed(answer);
+        String message = readAll(pipe.readFd());
+        return message.equals(READY) ? new LaunchResult.Ready(pid) : new LaunchResult.Failed(message);
     }
 
     private static String readAll(int fd) throws SystemCallException {

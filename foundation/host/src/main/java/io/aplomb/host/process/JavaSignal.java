@@ -30,7 +30,7 @@ final class JavaSignal {
     }
 
     /** Removes the JVM's handler and restores the default action. An ignored signal stays ignored. */
-    static void leaveToKernel(String name) {
+    static void restoreDefault(String name) {
         try {
             set(name, Class.forName(HANDLER).getField("SIG_DFL").get(null));
         } catch (ReflectiveOperationException missing) {

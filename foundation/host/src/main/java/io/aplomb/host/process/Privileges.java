@@ -25,9 +25,9 @@ public final class Privileges {
     public record Identity(@Nullable String user, @Nullable String group, int uid, int gid) {}
 
     /** Switches to the group, then to the user. Does nothing if the process is not root. @return a warning if the identity could not be applied @throws IOException if a name is unknown or the switch fails */
-    public static Optional<String> drop(Identity wanted) throws IOException {
-        OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
-        OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
+    public static Optional<String> drop(Identity identity) throws IOException {
+        OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");
+        OptionalInt uid = id(identity.uid(), identity.user(), USERS, "user");
         if (gid.isEmpty() && uid.isEmpty()) {
             return Optional.empty();
         }
@@ -53,9 +53,9 @@ public final class Privileges {
     }
 
     /** Returns the UID that {@link #drop} would switch to; empty if it would not drop root. Has no side effects. @throws IOException if a name is unknown */
-    public static OptionalInt successor(Identity wanted) throws IOException {
-        OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
-        OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
+    public static OptionalInt targetUid(Identity identity) throws IOException {
+        OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");
+        OptionalInt uid = id(identity.uid(), identity.user(), USERS, "user");
         boolean drops =
                 uid.orElse(ROOT) != ROOT
                         && Processes.getuid() == ROOT
@@ -64,11 +64,11 @@ public final class Privileges {
         return drops ? uid : OptionalInt.empty();
     }
 
-    private static boolean isMissing(OptionalInt id, IdMap there) {
-        return id.isPresent() && !there.has(id.getAsInt());
+    private static boolean isMissing(OptionalInt id, IdMap idMap) {
+        return id.isPresent() && !idMap.has(id.getAsInt());
     }
 
-    private static OptionalInt id(int number, @Nullable String name, Path file, String what)
+    private static OptionalInt id(int number, @Nullable String name, Path file, String kind)
             throws IOException {
         if (number >= 0) {
             return OptionalInt.of(number);
@@ -82,6 +82,6 @@ public final class Privileges {
                 return OptionalInt.of(Integer.parseInt(fields[ID_FIELD]));
             }
         }
-        throw new IOException("there is no %s '%s' in %s".formatted(what, name, file));
+        throw new IOException("there is no %s '%s' in %s".formatted(kind, name, file));
     }
 }

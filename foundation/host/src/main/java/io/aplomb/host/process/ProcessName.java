@@ -21,13 +21,13 @@ public final class ProcessName {
     private static final int ARGUMENTS_FIELD = 45;
 
     /** The system property in which the launcher passes the invoked name. */
-    private static final String CALLED = "aplomb.name";
+    private static final String NAME_PROPERTY = "aplomb.name";
 
     private ProcessName() {}
 
     /** Adopts the name under which the program was invoked, if the launcher passed one; the kernel keeps 15 bytes. A proxy calls this only once it is serving, because health checks take the name as proof of that. */
-    public static void take() {
-        String name = System.getProperty(CALLED, "");
+    public static void apply() {
+        String name = System.getProperty(NAME_PROPERTY, "");
         if (name.isEmpty()) {
             return;
         }
@@ -47,11 +47,11 @@ public final class ProcessName {
         if (length <= name.length || fields.length <= ARGUMENTS_FIELD) {
             return;
         }
-        byte[] word = Arrays.copyOf(name, length);
-        Arrays.fill(word, name.length, length, (byte) ' ');
+        byte[] padded = Arrays.copyOf(name, length);
+        Arrays.fill(padded, name.length, length, (byte) ' ');
         try (RandomAccessFile memory = new RandomAccessFile("/proc/self/mem", "rw")) {
             memory.seek(Long.parseLong(fields[ARGUMENTS_FIELD]));
-            memory.write(word);
+            memory.write(padded);
         }
     }
 

@@ -58,8 +58,8 @@ public final class ProcessSignals {
     }
 
     /** Lets SIGINT kill the process until handlers are installed, as with HAProxy. The JVM would exit with 130, which callers treat as a failure. */
-    public static void dieOfInterrupt() {
-        JavaSignal.leaveToKernel("INT");
+    public static void useDefaultSigint() {
+        JavaSignal.restoreDefault("INT");
     }
 
     /** Installs handlers with HAProxy's semantics, including for signals that were ignored at startup. */
@@ -90,13 +90,13 @@ public final class ProcessSignals {
         return install(MON_STOP_GRACE_MS, Request.RELOAD, Request.RELOAD);
     }
 
-    private static ProcessSignals install(int stopGraceMs, Request first, Request second) {
+    private static ProcessSignals install(int stopGraceMs, Request onUsr1, Request onUsr2) {
         ProcessSignals signals = new ProcessSignals(stopGraceMs);
         signals.handle("INT", 2, Request.STOP);
         signals.handle("TERM", 15, Request.STOP);
-        signals.handle("USR1", 10, first);
+        signals.handle("USR1", 10, onUsr1);
         signals.handle("HUP", 1, Request.RELOAD);
-        signals.handle("USR2", 12, second);
+        signals.handle("USR2", 12, onUsr2);
         return signals;
     }
 

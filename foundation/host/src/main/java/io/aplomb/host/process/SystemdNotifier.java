@@ -23,20 +23,20 @@ public final class SystemdNotifier {
 
     /** Reports that the server is ready, after startup or a reload. */
     public void ready(String status) {
-        tell("READY=1\nMAINPID=" + ProcessHandle.current().pid() + "\nSTATUS=" + status);
+        send("READY=1\nMAINPID=" + ProcessHandle.current().pid() + "\nSTATUS=" + status);
     }
 
     /** Reports that a reload has started; {@link #ready} must follow. */
     public void reloading(String status) {
-        tell("RELOADING=1\nMONOTONIC_USEC=" + System.nanoTime() / NS_PER_US + "\nSTATUS=" + status);
+        send("RELOADING=1\nMONOTONIC_USEC=" + System.nanoTime() / NS_PER_US + "\nSTATUS=" + status);
     }
 
     /** Reports that the server is stopping. */
     public void stopping(String status) {
-        tell("STOPPING=1\nSTATUS=" + status);
+        send("STOPPING=1\nSTATUS=" + status);
     }
 
-    private void tell(String text) {
+    private void send(String text) {
         if (socket.isEmpty()) {
             return;
         }

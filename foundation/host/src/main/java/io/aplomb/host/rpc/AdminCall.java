@@ -28,10 +28,10 @@ final class AdminCall {
     private final OutputStream toCaller;
 
     /** Sentinel that marks the end of the stream in the reply queue. */
-    private static final Frame GONE = Frame.of(Frame.Kind.FAILED, "the client has disconnected");
+    private static final Frame DISCONNECTED = Frame.of(Frame.Kind.FAILED, "the client has disconnected");
 
     /** Replies from the client. Requests are sent one at a time, so at most one reply is pending. */
-    private final BlockingQueue<Frame> answers = new ArrayBlockingQueue<>(2);
+    private final BlockingQueue<Frame> replies = new ArrayBlockingQueue<>(2);
 
     AdminCall(SocketChannel channel, AdminHandler handler) {
         this.channel = channel;
@@ -48,8 +48,8 @@ final class AdminCall {
         }
 
         @Override
-        public void write(int octet) throws IOException {
-            write(new byte[] {(byte) octet}, 0, 1);
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override
@@ -77,15 +77,15 @@ final class AdminCall {
         }
         Thread worker = Thread.currentThread();
         AtomicReference<@Nullable Thread> toInterrupt = new AtomicReference<>(worker);
-        Thread.ofVirtual().name("admin-answers").start(() -> listen(in, toInterrupt));
-        Remote caller = new Remote(request);
+        Thread.ofVirtual().name("admin-answers").start(() -> readReplies(in, toInterrupt));
+        RemoteCaller caller = new RemoteCaller(request);
         int code;
         try {
-            code = handler.carryOut(caller);
+            code = handler.execute(caller);
         } catch (InterruptedException gone) {
             return;
         } catch (RuntimeException bug) {
-            LOG.error("{}", String.join(" ", request.words()), bug);
+            LOG.error("{}", String.join(" ", request.arguments()), bug);
             caller.err().println("Error: " + bug + ", this is a bug; the daemon's log has more");
             code = 1;
         } finally {
@@ -96,29 +96,29 @@ final class AdminCall {
         Frame.of(Frame.Kind.EXIT, Integer.toString(code)).write(toCaller);
     }
 
-    private void listen(InputStream in, AtomicReference<@Nullable Thread> worker) {
+    private void readReplies(InputStream in, AtomicReference<@Nullable Thread> worker) {
         try {
             for (Frame frame = Frame.read(in); frame != null; frame = Frame.read(in)) {
-                answers.put(frame);
+                replies.put(frame);
             }
         } catch (IOException gone) {
             LOG.debug("a client has disconnected: {}", gone.getMessage());
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
-        boolean _ = answers.offer(GONE);
+        boolean _ = replies.offer(DISCONNECTED);
         Thread waiting = worker.get();
         if (waiting != null) {
             waiting.interrupt();
         }
     }
 
-    private final class Remote implements Caller {
+    private final class RemoteCaller implements Caller {
         private final AdminRequest request;
         private final PrintStream out = stream(Frame.Kind.OUT);
         private final PrintStream err = stream(Frame.Kind.ERR);
 
-        Remote(AdminRequest request) {
+        RemoteCaller(AdminRequest request) {
             this.request = request;
         }
 
@@ -126,8 +126,8 @@ final class AdminCall {
             OutputStream framed =
                     new OutputStream() {
                         @Override
-                        public void write(int octet) throws IOException {
-                            write(new byte[] {(byte) octet}, 0, 1);
+                        public void write(int b) throws IOException {
+                            write(new byte[] {(byte) b}, 0, 1);
                         }
 
                         @Override
@@ -158,12 +158,12 @@ final class AdminCall {
             return err;
         }
 
-        private Frame ask(Frame question) throws IOException {
+        private Frame ask(Frame outgoing) throws IOException {
             out.flush();
             err.flush();
-            question.write(toCaller);
+            outgoing.write(toCaller);
             try {
-                Frame answer = answers.take();
+                Frame answer = replies.take();
                 if (answer.kind() == Frame.Kind.FAILED) {
                     throw new IOException(answer.text());
                 }

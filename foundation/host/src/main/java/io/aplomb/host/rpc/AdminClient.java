@@ -17,16 +17,16 @@ public final class AdminClient {
     private AdminClient() {}
 
     /** Thrown when no process is listening on the socket. */
-    public static final class NobodyThereException extends IOException {
+    public static final class NotListeningException extends IOException {
         private static final long serialVersionUID = 1;
 
-        NobodyThereException(Path path, Throwable cause) {
+        NotListeningException(Path path, Throwable cause) {
             super(path + ": " + cause.getMessage(), cause);
         }
     }
 
-    /** Runs a command line in the daemon, relaying its output and its requests for files and input. @return the exit code @throws NobodyThereException if no daemon is running @throws IOException if the connection is lost */
-    public static int carryOut(Path socket, Caller caller) throws IOException {
+    /** Runs a command line in the daemon, relaying its output and its requests for files and input. @return the exit code @throws NotListeningException if no daemon is running @throws IOException if the connection is lost */
+    public static int execute(Path socket, Caller caller) throws IOException {
         try (SocketChannel channel = connect(socket)) {
             // The two directions of one channel must not share a lock.
             OutputStream out = Channels.newOutputStream(channel);
@@ -38,7 +38,7 @@ public final class AdminClient {
                 if (frame == null) {
                     throw new IOException("the daemon closed the connection before replying");
                 }
-                code = take(frame, caller, in, out);
+                code = handleFrame(frame, caller, in, out);
             }
             return code.get();
         }
@@ -49,18 +49,18 @@ public final class AdminClient {
         try {
             boolean _ = channel.connect(UnixDomainSocketAddress.of(socket));
             return channel;
-        } catch (ConnectException nobody) {
+        } catch (ConnectException notListening) {
             channel.close();
-            throw new NobodyThereException(socket, nobody);
+            throw new NotListeningException(socket, notListening);
         } catch (IOException refused) {
             channel.close();
             throw java.nio.file.Files.exists(socket)
                     ? new IOException(socket + ": " + refused.getMessage(), refused)
-                    : new NobodyThereException(socket, refused);
+                    : new NotListeningException(socket, refused);
         }
     }
 
-    private static Optional<Integer> take(
+    private static Optional<Integer> handleFrame(
             Frame frame, Caller caller, InputStream in, OutputStream out) throws IOException {
         switch (frame.kind()) {
             case OUT -> {
@@ -74,13 +74,13 @@ public final class AdminClient {
             case EXIT -> {
                 return Optional.of(Integer.valueOf(frame.text()));
             }
-            case READ -> answer(out, () -> caller.readFile(frame.text()));
+            case READ -> reply(out, () -> caller.readFile(frame.text()));
             case WRITE -> {
                 Frame content = Frame.read(in);
                 if (content == null || content.kind() != Frame.Kind.CONTENT) {
                     throw new IOException("the daemon sent a write request without content");
                 }
-                answer(
+                reply(
                         out,
                         () -> {
                             caller.writeFile(frame.text(), content.content());
@@ -89,18 +89,18 @@ public final class AdminClient {
             }
             case ASK -> {
                 String prompt = frame.text();
-                answer(
+                reply(
                         out,
                         () ->
-                                said(
+                                encode(
                                         caller.ask(prompt.substring(1), prompt.startsWith("s"))
                                                 .map(line -> "=" + line)));
             }
             case KEY ->
-                    answer(
+                    reply(
                             out,
                             () ->
-                                    said(
+                                    encode(
                                             caller.key(Long.parseLong(frame.text()))
                                                     .map(String::valueOf)));
             case REQUEST, CONTENT, FAILED ->
@@ -109,18 +109,18 @@ public final class AdminClient {
         return Optional.empty();
     }
 
-    private static byte[] said(Optional<String> text) {
+    private static byte[] encode(Optional<String> text) {
         return text.orElse("").getBytes(StandardCharsets.UTF_8);
     }
 
-    private interface Answer {
+    private interface ReplySupplier {
         byte[] get() throws IOException;
     }
 
-    private static void answer(OutputStream out, Answer answer) throws IOException {
+    private static void reply(OutputStream out, ReplySupplier supplier) throws IOException {
         byte[] content;
         try {
-            content = answer.get();
+            content = supplier.get();
         } catch (IOException failed) {
             Frame.of(Frame.Kind.FAILED, String.valueOf(failed.getMessage())).write(out);
             return;

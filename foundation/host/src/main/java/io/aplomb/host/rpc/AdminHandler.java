@@ -4,5 +4,5 @@ package io.aplomb.host.rpc;
 @FunctionalInterface
 public interface AdminHandler {
     /** Executes one command line on a dedicated thread, which is interrupted if the client disconnects. @return the exit code @throws InterruptedException if the client disconnects */
-    int carryOut(Caller caller) throws InterruptedException;
+    int execute(Caller caller) throws InterruptedException;
 }

@@ -33,7 +33,7 @@ public final class AdminServer implements AutoCloseable {
     /** Limit on concurrent connections; further clients wait. It is high because the agents of many resources may call at once. */
     private static final int MAX_CALLERS = 256;
 
-    private static final long PAUSE_NS = 100_000_000;
+    private static final long ACCEPT_RETRY_NS = 100_000_000;
 
     /** The root user as a numeric ID, which also resolves on a machine without a user database. */
     private static final String ROOT = "0";
@@ -43,17 +43,17 @@ public final class AdminServer implements AutoCloseable {
     private final AdminHandler handler;
 
     /** Resolved at startup, because the process may later switch user and lose access to the socket file. */
-    private final Set<UserPrincipal> mayAsk;
+    private final Set<UserPrincipal> authorizedUsers;
 
-    private final Semaphore places = new Semaphore(MAX_CALLERS);
+    private final Semaphore permits = new Semaphore(MAX_CALLERS);
     private final ConcurrentHashMap<SocketChannel, Thread> callers = new ConcurrentHashMap<>();
 
     private AdminServer(
             Path path,
             ServerSocketChannel listener,
             AdminHandler handler,
-            Set<UserPrincipal> mayAsk) {
-        this.mayAsk = mayAsk;
+            Set<UserPrincipal> authorizedUsers) {
+        this.authorizedUsers = authorizedUsers;
         this.path = path;
         this.listener = listener;
         this.handler = handler;
@@ -67,10 +67,10 @@ public final class AdminServer implements AutoCloseable {
                     path + ": a socket path is limited to " + MAX_PATH_BYTES + " bytes");
         }
         if (Files.exists(path)) {
-            removeLeftover(path);
+            removeStaleSocket(path);
         }
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        Set<UserPrincipal> mayAsk;
+        Set<UserPrincipal> authorizedUsers;
         try {
             listener.bind(UnixDomainSocketAddress.of(path), BACKLOG);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
@@ -78,30 +78,30 @@ public final class AdminServer implements AutoCloseable {
                     path.getFileSystem()
                             .getUserPrincipalLookupService()
                             .lookupPrincipalByName(ROOT);
-            mayAsk = new HashSet<>(List.of(Files.getOwner(path), root));
+            authorizedUsers = new HashSet<>(List.of(Files.getOwner(path), root));
         } catch (IOException refused) {
             listener.close();
             throw new IOException(path + ": " + refused.getMessage(), refused);
         }
-        AdminServer server = new AdminServer(path, listener, handler, mayAsk);
+        AdminServer server = new AdminServer(path, listener, handler, authorizedUsers);
         Thread.ofVirtual().name("admin").start(server::serve);
         return server;
     }
 
     /** Thrown when another process is already listening on the socket. */
-    public static final class AnsweredException extends IOException {
+    public static final class SocketInUseException extends IOException {
         private static final long serialVersionUID = 1;
 
-        AnsweredException(Path path) {
+        SocketInUseException(Path path) {
             super(path + ": another daemon runs on this state directory");
         }
     }
 
     /** Deletes a socket left by a killed process, which is recognized by its refusing connections. */
-    private static void removeLeftover(Path path) throws IOException {
+    private static void removeStaleSocket(Path path) throws IOException {
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
-            throw new AnsweredException(path);
-        } catch (ConnectException nobody) {
+            throw new SocketInUseException(path);
+        } catch (ConnectException stale) {
             Files.delete(path);
         }
     }
@@ -109,16 +109,16 @@ public final class AdminServer implements AutoCloseable {
     private void serve() {
         while (listener.isOpen()) {
             try {
-                places.acquire();
+                permits.acquire();
                 SocketChannel caller = listener.accept();
-                Thread call = Thread.ofVirtual().name("admin-call").unstarted(() -> answer(caller));
+                Thread call = Thread.ofVirtual().name("admin-call").unstarted(() -> handleConnection(caller));
                 callers.put(caller, call);
                 call.start();
             } catch (IOException failure) {
-                places.release();
+                permits.release();
                 if (listener.isOpen()) {
                     LOG.warn("{}: {}", path, failure.getMessage());
-                    LockSupport.parkNanos(PAUSE_NS); // possibly out of file descriptors
+                    LockSupport.parkNanos(ACCEPT_RETRY_NS); // possibly out of file descriptors
                 }
             } catch (InterruptedException ended) {
                 Thread.currentThread().interrupt();
@@ -127,9 +127,9 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    private void answer(SocketChannel caller) {
+    private void handleConnection(SocketChannel caller) {
         try (caller) {
-            if (mayAsk(caller)) {
+            if (isAuthorized(caller)) {
                 new AdminCall(caller, handler).run();
             } else {
                 new Frame(Frame.Kind.ERR, "Error: permission denied\n".getBytes(UTF_8))
@@ -139,16 +139,16 @@ public final class AdminServer implements AutoCloseable {
             LOG.debug("a client has disconnected: {}", gone.getMessage());
         } finally {
             callers.remove(caller);
-            places.release();
+            permits.release();
         }
     }
 
     private static final java.nio.charset.Charset UTF_8 = java.nio.charset.StandardCharsets.UTF_8;
 
     /** Checks the peer's credentials, because not every system enforces the permissions of a socket file. */
-    private boolean mayAsk(SocketChannel caller) throws IOException {
+    private boolean isAuthorized(SocketChannel caller) throws IOException {
         UnixDomainPrincipal peer = caller.getOption(ExtendedSocketOptions.SO_PEERCRED);
-        return mayAsk.contains(peer.user());
+        return authorizedUsers.contains(peer.user());
     }
 
     /** Stops accepting connections, interrupts the running commands and deletes the socket file. */

@@ -60,12 +60,12 @@ record Frame(Kind kind, byte[] content) {
     }
 
     void write(OutputStream out) throws IOException {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream(content.length + 5);
-        DataOutputStream data = new DataOutputStream(whole);
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream(content.length + 5);
+        DataOutputStream data = new DataOutputStream(buffer);
         data.writeByte(kind.ordinal());
         data.writeInt(content.length);
         data.write(content);
-        out.write(whole.toByteArray());
+        out.write(buffer.toByteArray());
         out.flush();
     }
 
@@ -90,12 +90,12 @@ record Frame(Kind kind, byte[] content) {
     }
 
     static Frame request(AdminRequest request) {
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        try (DataOutputStream data = new DataOutputStream(whole)) {
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        try (DataOutputStream data = new DataOutputStream(buffer)) {
             data.writeByte(VERSION);
             data.writeInt(request.columns());
             data.writeInt(request.rows());
-            writeAll(data, request.words());
+            writeAll(data, request.arguments());
             List<String> pairs = new ArrayList<>();
             request.environment()
                     .forEach(
@@ -107,7 +107,7 @@ record Frame(Kind kind, byte[] content) {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        return new Frame(Kind.REQUEST, whole.toByteArray());
+        return new Frame(Kind.REQUEST, buffer.toByteArray());
     }
 
     AdminRequest request() throws IOException {
@@ -122,13 +122,13 @@ record Frame(Kind kind, byte[] content) {
             }
             int columns = data.readInt();
             int rows = data.readInt();
-            List<String> words = readAll(data);
+            List<String> arguments = readAll(data);
             List<String> pairs = readAll(data);
             Map<String, String> environment = new LinkedHashMap<>();
             for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 environment.put(pairs.get(i), pairs.get(i + 1));
             }
-            return new AdminRequest(words, environment, columns, rows);
+            return new AdminRequest(arguments, environment, columns, rows);
         }
     }
 

@@ -14,17 +14,17 @@ import java.util.Set;
 public final class SecretFile {
 
     private static final String FILE_MODE = "rw-------";
-    private static final String FOLDER_MODE = "rwx------";
+    private static final String DIRECTORY_MODE = "rwx------";
 
     private SecretFile() {}
 
     /** Writes a file with mode 0600, creating its directory with mode 0700 if necessary. */
     public static void write(Path file, byte[] content) throws IOException {
-        Path folder = folderOf(file);
-        makeFolder(folder);
+        Path directory = directoryOf(file);
+        makeDirectory(directory);
         Path temporary =
                 Files.createTempFile(
-                        folder,
+                        directory,
                         "." + file.getFileName(),
                         ".new",
                         PosixFilePermissions.asFileAttribute(
@@ -45,26 +45,26 @@ public final class SecretFile {
         } finally {
             Files.deleteIfExists(temporary);
         }
-        sync(folder);
+        sync(directory);
     }
 
     /** Deletes a file durably. Does nothing if it does not exist. */
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
-            sync(folderOf(file));
+            sync(directoryOf(file));
         }
     }
 
-    private static void makeFolder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static void makeDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             Files.createDirectories(
-                    folder,
+                    directory,
                     PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString(FOLDER_MODE)));
+                            PosixFilePermissions.fromString(DIRECTORY_MODE)));
         }
     }
 
-    private static Path folderOf(Path file) {
+    private static Path directoryOf(Path file) {
         Path parent = file.toAbsolutePath().getParent();
         if (parent == null) {
             throw new IllegalArgumentException(file + " is not a file path");
@@ -73,8 +73,8 @@ public final class SecretFile {
     }
 
     /** Syncs a directory, which makes a rename in it durable (rename(2), fsync(2)). */
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, Set.of(StandardOpenOption.READ))) {
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, Set.of(StandardOpenOption.READ))) {
             channel.force(true);
         }
     }

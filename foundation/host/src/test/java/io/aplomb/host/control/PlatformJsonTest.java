@@ -7,7 +7,7 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.Action.ServerVerb;
-import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -39,24 +39,24 @@ class PlatformJsonTest {
     }
 
     @Test
-    void picture_withoutCluster_hasNullThere() throws IOException {
-        Picture picture = new Picture(5, "n1", "n1", null, List.of());
+    void snapshot_withoutCluster_hasNullCluster() throws IOException {
+        PlatformSnapshot snapshot = new PlatformSnapshot(5, "n1", "n1", null, List.of());
 
-        String json = PlatformJson.write(picture);
+        String json = PlatformJson.write(snapshot);
 
         assertThat(json)
                 .isEqualTo(
                         "{\"atMs\":5,\"name\":\"n1\",\"self\":\"n1\",\"cluster\":null,\"machines\":[]}");
-        assertThat(PlatformJson.read(json, Picture.class)).isEqualTo(picture);
+        assertThat(PlatformJson.read(json, PlatformSnapshot.class)).isEqualTo(snapshot);
     }
 
     @Test
-    void read_whatAnotherVersionSays_isRefusedAsSuch() {
-        for (String foreign : List.of("", "{", "[]", "{\"atMs\":1}", "<html>")) {
-            assertThatThrownBy(() -> PlatformJson.read(foreign, Picture.class))
-                    .as(foreign)
+    void read_jsonOfAnotherVersion_isRefused() {
+        for (String invalid : List.of("", "{", "[]", "{\"atMs\":1}", "<html>")) {
+            assertThatThrownBy(() -> PlatformJson.read(invalid, PlatformSnapshot.class))
+                    .as(invalid)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining(Picture.class.getSimpleName());
+                    .hasMessageContaining(PlatformSnapshot.class.getSimpleName());
         }
         assertThatThrownBy(() -> PlatformJson.read("{\"kind\":\"Fly\"}", Action.class))
                 .hasMessageContaining("Fly");

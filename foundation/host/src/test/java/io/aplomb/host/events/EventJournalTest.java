@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,26 +16,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 class EventJournalTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private EventJournal open(String component) {
         Map<String, String> environment =
-                Map.of(EventFolder.VARIABLE, folder.toString(), "APLOMB_NODE", "lb1");
+                Map.of(EventDirectory.VARIABLE, directory.toString(), "APLOMB_NODE", "lb1");
         return EventJournal.open(environment, component);
     }
 
     private List<Event> read() throws IOException {
-        return EventHistory.read(List.of(folder));
+        return EventHistory.read(List.of(directory));
     }
 
     @Test
-    void events_areReadAsTheyWereTold() throws IOException {
+    void events_areReadAsEmitted() throws IOException {
         try (EventJournal journal = open("vrrp")) {
-            journal.tell(
+            journal.emit(
                     EventKind.MASTER_LOST,
                     "VI_1",
                     "10.0.0.1 \"é\"\n",
-                    Map.of(Figure.SILENT_MS, 310L));
+                    Map.of(Measurement.SILENT_MS, 310L));
         }
         assertThat(read())
                 .singleElement()
@@ -46,40 +46,40 @@ class EventJournalTest {
                             assertThat(event.kind()).isEqualTo(EventKind.MASTER_LOST);
                             assertThat(event.subject()).isEqualTo("VI_1");
                             assertThat(event.text()).isEqualTo("10.0.0.1 \"é\"\n");
-                            assertThat(event.figures()).isEqualTo(Map.of(Figure.SILENT_MS, 310L));
+                            assertThat(event.measurements()).isEqualTo(Map.of(Measurement.SILENT_MS, 310L));
                             assertThat(event.at().boot()).isNotEmpty();
                             assertThat(event.at().monotonicNs()).isLessThan(System.nanoTime());
                         });
     }
 
     @Test
-    void processes_ofOneSort_haveFilesOfTheirOwn() throws IOException {
+    void processes_ofOneComponent_haveSeparateFiles() throws IOException {
         try (EventJournal one = open("proxy");
                 EventJournal other = open("proxy")) {
-            one.tell(EventKind.PROCESS_STARTED, "one", "");
-            other.tell(EventKind.PROCESS_STARTED, "other", "");
+            one.emit(EventKind.PROCESS_STARTED, "one", "");
+            other.emit(EventKind.PROCESS_STARTED, "other", "");
         }
         assertThat(read()).extracting(Event::subject).containsExactlyInAnyOrder("one", "other");
         try (EventJournal next = open("proxy")) {
-            next.tell(EventKind.PROCESS_STARTED, "next", "");
+            next.emit(EventKind.PROCESS_STARTED, "next", "");
         }
-        assertThat(folder.resolve("proxy-3.lock")).as("the first files are free").doesNotExist();
+        assertThat(directory.resolve("proxy-3.lock")).as("the first files are free").doesNotExist();
         assertThat(read()).hasSize(3);
     }
 
     @Test
     void files_areBoundedAndKeepTheNewest() throws IOException {
         String text = "x".repeat(10_000);
-        int told = 0;
-        while (told < 3 * EventFile.MAX_BYTES / text.length()) {
+        int emitted = 0;
+        while (emitted < 3 * EventFile.MAX_BYTES / text.length()) {
             try (EventJournal journal = open("proxy")) {
                 for (int i = 0; i < 50; i++) {
-                    journal.tell(EventKind.SERVER_DOWN, Integer.toString(told++), text);
+                    journal.emit(EventKind.SERVER_DOWN, Integer.toString(emitted++), text);
                 }
             }
         }
         long bytes = 0;
-        try (var files = Files.newDirectoryStream(folder)) {
+        try (var files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 bytes += Files.size(file);
             }
@@ -87,16 +87,16 @@ class EventJournalTest {
         assertThat(bytes).isLessThan(2 * EventFile.MAX_BYTES + 2 * text.length());
         assertThat(read())
                 .extracting(Event::subject)
-                .contains(Integer.toString(told - 1), Integer.toString(told - 50))
+                .contains(Integer.toString(emitted - 1), Integer.toString(emitted - 50))
                 .doesNotContain("0");
     }
 
     @Test
-    void line_thatIsNoEvent_isLeftOut() throws IOException {
+    void invalidLine_isSkipped() throws IOException {
         try (EventJournal journal = open("proxy")) {
-            journal.tell(EventKind.SERVER_DOWN, "app/web1", "");
+            journal.emit(EventKind.SERVER_DOWN, "app/web1", "");
         }
-        Path file = folder.resolve("proxy.1" + EventFile.ENDING);
+        Path file = directory.resolve("proxy.1" + EventFile.SUFFIX);
         String newer = Files.readString(file).replace("server-down", "server-is-older");
         String cut = newer.substring(0, newer.length() / 2);
         Path _ = Files.writeString(file, newer + "{}\n[]\n7\n\n" + cut, StandardOpenOption.APPEND);
@@ -104,12 +104,12 @@ class EventJournalTest {
     }
 
     @Test
-    void folder_thatCannotBeHad_isNoReasonToFail() throws IOException {
-        Path file = Files.createFile(folder.resolve("file"));
+    void directory_thatIsUnavailable_causesNoFailure() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
         for (String place : List.of(file.resolve("below").toString(), "off")) {
-            Map<String, String> environment = Map.of(EventFolder.VARIABLE, place);
+            Map<String, String> environment = Map.of(EventDirectory.VARIABLE, place);
             try (EventJournal journal = EventJournal.open(environment, "proxy")) {
-                journal.tell(EventKind.SERVER_DOWN, "app/web1", "");
+                journal.emit(EventKind.SERVER_DOWN, "app/web1", "");
             }
         }
         assertThat(read()).isEmpty();

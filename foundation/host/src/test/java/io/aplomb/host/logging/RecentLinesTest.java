@@ -13,11 +13,11 @@ class RecentLinesTest {
     void lines_areKeptWithoutTimeUpToABound() {
         var context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
-        var keeper = new RecentLines.Keeper();
-        keeper.setContext(context);
-        keeper.start();
+        var appender = new RecentLines.BufferAppender();
+        appender.setContext(context);
+        appender.start();
         var log = context.getLogger("aplomb.recent");
-        log.addAppender(keeper);
+        log.addAppender(appender);
         for (int i = 0; i < RecentLines.CAPACITY + 10; i++) {
             log.info("line {}", i);
         }

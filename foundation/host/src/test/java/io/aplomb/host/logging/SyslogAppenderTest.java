@@ -31,7 +31,7 @@ class SyslogAppenderTest {
     /** Far above net.unix.max_dgram_qlen, the limit on queued datagrams. */
     private static final int TOO_MANY = 10_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final Logger logger = new LoggerContext().getLogger("test");
     private Path path = Path.of("");
@@ -39,7 +39,7 @@ class SyslogAppenderTest {
 
     @BeforeEach
     void start() {
-        path = folder.resolve("log");
+        path = directory.resolve("log");
         appender = appender(path);
         appender.start();
     }
@@ -50,7 +50,7 @@ class SyslogAppenderTest {
     }
 
     @Test
-    void line_isThatOfSyslog() throws Exception {
+    void line_hasSyslogFormat() throws Exception {
         try (RawSocket syslog = listen()) {
             log(Level.INFO, "VI_1: BACKUP -> MASTER", null);
             log(Level.ERROR, "caf\u00e9", null);
@@ -82,7 +82,7 @@ class SyslogAppenderTest {
     }
 
     @Test
-    void linesThatNobodyTook_areCounted() throws Exception {
+    void droppedLines_areCounted() throws Exception {
         log(Level.INFO, "lost", null);
         log(Level.INFO, "lost, too", null);
         try (RawSocket syslog = listen()) {
@@ -98,7 +98,7 @@ class SyslogAppenderTest {
     }
 
     @Test
-    void syslogThatDoesNotRead_makesNobodyWait() throws Exception {
+    void syslogThatDoesNotRead_neverBlocksTheLogger() throws Exception {
         try (RawSocket syslog = listen()) {
             for (int i = 0; i < TOO_MANY; i++) {
                 log(Level.INFO, "line", null);

@@ -28,7 +28,7 @@ class AdminSocketTest {
     @TempDir private Path directory;
 
     @Test
-    void commandLine_reachesTheDaemonWhole() throws Exception {
+    void commandLine_reachesTheDaemonUnchanged() throws Exception {
         AdminRequest request =
                 new AdminRequest(
                         List.of("pcs", "", "two words", "é\n"), Map.of("LANG", "fr"), 132, 50);
@@ -40,14 +40,14 @@ class AdminSocketTest {
                             caller.out().print("done\n");
                             return 7;
                         })) {
-            Person person = new Person(request);
-            assertThat(AdminClient.carryOut(socket(), person)).isEqualTo(7);
-            assertThat(person.said()).isEqualTo("done\n");
+            FakeCaller client = new FakeCaller(request);
+            assertThat(AdminClient.execute(socket(), client)).isEqualTo(7);
+            assertThat(client.output()).isEqualTo("done\n");
         }
     }
 
     @Test
-    void bothOutputs_comeInTheOrderInWhichTheyWereWritten() throws Exception {
+    void stdoutAndStderr_arriveInWriteOrder() throws Exception {
         try (AdminServer _ =
                 AdminServer.open(
                         socket(),
@@ -57,9 +57,9 @@ class AdminSocketTest {
                             caller.out().print("3");
                             return 0;
                         })) {
-            Person person = new Person(request());
-            assertThat(AdminClient.carryOut(socket(), person)).isZero();
-            assertThat(person.said()).isEqualTo("123");
+            FakeCaller client = new FakeCaller(request());
+            assertThat(AdminClient.execute(socket(), client)).isZero();
+            assertThat(client.output()).isEqualTo("123");
         }
     }
 
@@ -78,16 +78,16 @@ class AdminSocketTest {
                                 return 1;
                             }
                         })) {
-            Person person = new Person(request());
-            person.files.put("original", new byte[300_000]);
-            assertThat(AdminClient.carryOut(socket(), person)).isEqualTo(1);
-            assertThat(person.files.get("copy")).isEqualTo(new byte[300_000]);
-            assertThat(person.said()).isEqualTo("No such file or directory");
+            FakeCaller client = new FakeCaller(request());
+            client.files.put("original", new byte[300_000]);
+            assertThat(AdminClient.execute(socket(), client)).isEqualTo(1);
+            assertThat(client.files.get("copy")).isEqualTo(new byte[300_000]);
+            assertThat(client.output()).isEqualTo("No such file or directory");
         }
     }
 
     @Test
-    void questions_areAnsweredByThePerson() throws Exception {
+    void prompts_areAnsweredByTheClient() throws Exception {
         try (AdminServer _ =
                 AdminServer.open(
                         socket(),
@@ -96,37 +96,37 @@ class AdminSocketTest {
                                 caller.out().print(caller.ask("Username: ", false).orElse("?"));
                                 caller.out().print(caller.ask("Password: ", true).orElse("?"));
                                 caller.out().print(caller.key(10).orElse('?'));
-                            } catch (IOException gone) {
+                            } catch (IOException disconnected) {
                                 return 1;
                             }
                             return 0;
                         })) {
-            Person person = new Person(request());
-            assertThat(AdminClient.carryOut(socket(), person)).isZero();
-            assertThat(person.said()).isEqualTo("Username: false?q");
+            FakeCaller client = new FakeCaller(request());
+            assertThat(AdminClient.execute(socket(), client)).isZero();
+            assertThat(client.output()).isEqualTo("Username: false?q");
         }
     }
 
     @Test
-    void callerThatGoes_interruptsWhatWaits() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
+    void clientDisconnect_interruptsTheCommand() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch interrupted = new CountDownLatch(1);
         try (AdminServer _ =
                 AdminServer.open(
                         socket(),
                         _ -> {
-                            begun.countDown();
+                            started.countDown();
                             try {
                                 new CountDownLatch(1).await();
-                            } catch (InterruptedException gone) {
+                            } catch (InterruptedException disconnected) {
                                 interrupted.countDown();
-                                throw gone;
+                                throw disconnected;
                             }
                             return 0;
                         })) {
             try (SocketChannel channel = SocketChannel.open(address())) {
                 Frame.request(request()).write(Channels.newOutputStream(channel));
-                begun.await();
+                started.await();
             }
             interrupted.await();
         }
@@ -134,7 +134,7 @@ class AdminSocketTest {
     }
 
     @Test
-    void socket_isForItsOwnerAlone() throws Exception {
+    void socket_isAccessibleOnlyToItsOwner() throws Exception {
         try (AdminServer _ = AdminServer.open(socket(), _ -> 0)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket())))
                     .isEqualTo("rw-------");
@@ -143,7 +143,7 @@ class AdminSocketTest {
     }
 
     @Test
-    void secondDaemon_isRefused_butALeftoverIsTakenAway() throws Exception {
+    void secondDaemon_isRefused_butAStaleSocketIsRemoved() throws Exception {
         try (AdminServer _ = AdminServer.open(socket(), _ -> 0)) {
             assertThatThrownBy(() -> AdminServer.open(socket(), _ -> 0))
                     .isInstanceOf(IOException.class)
@@ -154,33 +154,33 @@ class AdminSocketTest {
             leftover.bind(address());
         }
         try (AdminServer _ = AdminServer.open(socket(), _ -> 3)) {
-            assertThat(AdminClient.carryOut(socket(), new Person(request()))).isEqualTo(3);
+            assertThat(AdminClient.execute(socket(), new FakeCaller(request()))).isEqualTo(3);
         }
     }
 
     @Test
-    void noDaemon_isTold() {
-        assertThatThrownBy(() -> AdminClient.carryOut(socket(), new Person(request())))
-                .isInstanceOf(AdminClient.NobodyThereException.class);
+    void missingDaemon_isReported() {
+        assertThatThrownBy(() -> AdminClient.execute(socket(), new FakeCaller(request())))
+                .isInstanceOf(AdminClient.NotListeningException.class);
     }
 
     @Test
-    void nonsense_isAnsweredOnceAndNotRemembered() throws Exception {
+    void malformedRequest_doesNotAffectLaterOnes() throws Exception {
         try (AdminServer _ = AdminServer.open(socket(), _ -> 0)) {
-            for (byte[] nonsense :
+            for (byte[] garbage :
                     List.of(
                             new byte[] {99, 0, 0, 0, 0},
                             new byte[] {0, 127, 127, 127, 127},
                             new byte[] {0, 0, 0, 0, 1, 99},
                             new byte[] {1, 0, 0, 0, 0})) {
                 try (SocketChannel channel = SocketChannel.open(address())) {
-                    int _ = channel.write(ByteBuffer.wrap(nonsense));
+                    int _ = channel.write(ByteBuffer.wrap(garbage));
                     channel.shutdownOutput();
                     byte[] answer = Channels.newInputStream(channel).readAllBytes();
                     assertThat(answer.length).isLessThan(200);
                 }
             }
-            assertThat(AdminClient.carryOut(socket(), new Person(request()))).isZero();
+            assertThat(AdminClient.execute(socket(), new FakeCaller(request()))).isZero();
         }
     }
 
@@ -197,18 +197,18 @@ class AdminSocketTest {
     }
 
     /** A client with in-memory files, whose standard output and error share one buffer. */
-    private static final class Person implements Caller {
+    private static final class FakeCaller implements Caller {
         private final AdminRequest request;
-        private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        private final PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
+        private final PrintStream out = new PrintStream(captured, true, StandardCharsets.UTF_8);
         private final Map<String, byte[]> files = new HashMap<>();
 
-        Person(AdminRequest request) {
+        FakeCaller(AdminRequest request) {
             this.request = request;
         }
 
-        String said() {
-            return said.toString(StandardCharsets.UTF_8);
+        String output() {
+            return captured.toString(StandardCharsets.UTF_8);
         }
 
         @Override

@@ -18,13 +18,13 @@ public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
         if (age.isEmpty()) {
             return new Freshness(0, 0);
         }
-        boolean validated =
+        boolean hasValidator =
                 response.contains(FieldName.ETAG) || response.contains(FieldName.LAST_MODIFIED);
         // Do not add a second heuristic lifetime to a response that another cache has already
         // stored.
-        long guess = validated && age.getAsLong() == 0 ? heuristicSeconds : 0;
+        long heuristicLifetime = hasValidator && age.getAsLong() == 0 ? heuristicSeconds : 0;
         return new Freshness(
-                explicitLifetime(response, nowEpochSecond).orElse(guess), age.getAsLong());
+                explicitLifetime(response, nowEpochSecond).orElse(heuristicLifetime), age.getAsLong());
     }
 
     /** Returns how long the response stays fresh after arrival, or 0 if it arrived stale. */

@@ -11,7 +11,7 @@ import java.util.Set;
 public final class StoredHead {
 
     /** Hop-by-hop fields, and Age, which is computed for each use. */
-    private static final Set<FieldName> LEFT_OUT =
+    private static final Set<FieldName> OMITTED_FIELDS =
             Set.of(
                     FieldName.AGE,
                     FieldName.CONNECTION,
@@ -41,7 +41,7 @@ public final class StoredHead {
                         fields.add(new Field(FieldName.of(name), value));
                     }
                 });
-        fields.removeIf(field -> LEFT_OUT.contains(field.name()));
+        fields.removeIf(field -> OMITTED_FIELDS.contains(field.name()));
     }
 
     /** Returns the size on the wire. */

@@ -50,8 +50,8 @@ class CachingRulesTest {
     Date: Sun, 09 Sep 2001 01:00:00 GMT | If-Modified-Since: Sun Sep  9 01:00:00 2001 | true
     Server: s | If-Modified-Since: tomorrow | false
     """)
-    void validators_ofAResponse_decideOn304(String stored, String asked, boolean notModified) {
-        assertThat(Validators.of(response(stored), NOW).isNotModified(request(asked), NOW))
+    void validators_ofAResponse_decideOn304(String stored, String requested, boolean notModified) {
+        assertThat(Validators.of(response(stored), NOW).isNotModified(request(requested), NOW))
                 .isEqualTo(notModified);
     }
 
@@ -72,10 +72,10 @@ class CachingRulesTest {
     Vary: accept-encoding & Content-Encoding: gzip, br | Accept-Encoding: br | false
     Vary: accept-encoding & Content-Encoding: new | Accept-Encoding: new | false
     """)
-    void variant_storedForOneRequest_answersItsLike(String stored, String asked, boolean matches) {
+    void variant_storedForOneRequest_matchesEquivalentRequests(String stored, String requested, boolean matches) {
         assertThat(
                         Variant.of(response(stored), selecting("Referer: first"))
-                                .filter(variant -> variant.matches(selecting(asked)))
+                                .filter(variant -> variant.matches(selecting(requested)))
                                 .isPresent())
                 .isEqualTo(matches);
     }

@@ -21,14 +21,14 @@ final class GenericFamily {
 
     private GenericFamily() {}
 
-    static NetlinkMessage question(String name) {
+    static NetlinkMessage request(String name) {
         return new NetlinkMessage(CONTROL, IpvsCodec.ACKNOWLEDGE, new byte[] {GET_FAMILY, 1, 0, 0})
                 .attribute(FAMILY_NAME, name);
     }
 
     /** Returns the family ID. The kernel loads the corresponding module if it can. @throws SystemCallException with ENOENT if the family does not exist */
-    static int number(NetlinkSocket socket, String name) throws SystemCallException {
-        for (NetlinkReply reply : socket.ask(question(name))) {
+    static int resolve(NetlinkSocket socket, String name) throws SystemCallException {
+        for (NetlinkReply reply : socket.request(request(name))) {
             byte[] number =
                     reply.body()
                             .attributes(IpvsCodec.HEADER_BYTES)

@@ -26,14 +26,14 @@ public final class Ipvs implements Closeable {
     public static Optional<Ipvs> open() throws SystemCallException {
         NetlinkSocket socket = NetlinkSocket.open(GenericFamily.NETLINK_GENERIC);
         try {
-            int family = GenericFamily.number(socket, NAME);
+            int family = GenericFamily.resolve(socket, NAME);
             return Optional.of(new Ipvs(socket, new IpvsCodec(family)));
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             socket.close();
-            if (refused.errno() == SystemCallException.ENOENT) {
+            if (e.errno() == SystemCallException.ENOENT) {
                 return Optional.empty();
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -41,7 +41,7 @@ public final class Ipvs implements Closeable {
     public List<IpvsService> services() throws SystemCallException {
         List<IpvsService> services = new ArrayList<>();
         for (NetlinkReply reply :
-                socket.ask(codec.command(IpvsCodec.GET_SERVICE, IpvsCodec.DUMP))) {
+                socket.request(codec.command(IpvsCodec.GET_SERVICE, IpvsCodec.DUMP))) {
             IpvsCodec.readService(reply.body().attributes(IpvsCodec.HEADER_BYTES))
                     .ifPresent(services::add);
         }
@@ -49,12 +49,12 @@ public final class Ipvs implements Closeable {
     }
 
     /** Returns the real servers of a service. */
-    public List<IpvsDestination> destinations(IpvsService of) throws SystemCallException {
+    public List<IpvsDestination> destinations(IpvsService service) throws SystemCallException {
         List<IpvsDestination> destinations = new ArrayList<>();
-        NetlinkMessage question = codec.service(IpvsCodec.GET_DESTINATION, IpvsCodec.DUMP, of);
-        for (NetlinkReply reply : socket.ask(question)) {
+        NetlinkMessage request = codec.service(IpvsCodec.GET_DESTINATION, IpvsCodec.DUMP, service);
+        for (NetlinkReply reply : socket.request(request)) {
             IpvsCodec.readDestination(
-                            reply.body().attributes(IpvsCodec.HEADER_BYTES), of.key().v6())
+                            reply.body().attributes(IpvsCodec.HEADER_BYTES), service.key().v6())
                     .ifPresent(destinations::add);
         }
         return destinations;
@@ -62,41 +62,41 @@ public final class Ipvs implements Closeable {
 
     /** Adds a service. Fails with EEXIST if it exists. */
     public void add(IpvsService service) throws SystemCallException {
-        ask(codec.service(IpvsCodec.NEW_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
+        execute(codec.service(IpvsCodec.NEW_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
     /** Updates the settings of a service. Fails with ESRCH if it does not exist. */
     public void change(IpvsService service) throws SystemCallException {
-        ask(codec.service(IpvsCodec.SET_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
+        execute(codec.service(IpvsCodec.SET_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
     /** Removes a service and its real servers. Fails with ESRCH if it does not exist. */
     public void remove(IpvsService service) throws SystemCallException {
-        ask(codec.service(IpvsCodec.DELETE_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
+        execute(codec.service(IpvsCodec.DELETE_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
     /** Adds a real server. Fails with EEXIST if it exists. */
-    public void add(IpvsService to, IpvsDestination destination) throws SystemCallException {
-        ask(codec.destination(IpvsCodec.NEW_DESTINATION, to, destination));
+    public void add(IpvsService service, IpvsDestination destination) throws SystemCallException {
+        execute(codec.destination(IpvsCodec.NEW_DESTINATION, service, destination));
     }
 
     /** Updates a real server. Fails with ENOENT if it does not exist. */
-    public void change(IpvsService of, IpvsDestination destination) throws SystemCallException {
-        ask(codec.destination(IpvsCodec.SET_DESTINATION, of, destination));
+    public void change(IpvsService service, IpvsDestination destination) throws SystemCallException {
+        execute(codec.destination(IpvsCodec.SET_DESTINATION, service, destination));
     }
 
     /** Removes a real server, which stops forwarding for its connections. Fails with ENOENT if it does not exist. */
-    public void remove(IpvsService from, IpvsDestination destination) throws SystemCallException {
-        ask(codec.destination(IpvsCodec.DELETE_DESTINATION, from, destination));
+    public void remove(IpvsService service, IpvsDestination destination) throws SystemCallException {
+        execute(codec.destination(IpvsCodec.DELETE_DESTINATION, service, destination));
     }
 
     /** Removes all services, including those of other programs. */
     public void flush() throws SystemCallException {
-        ask(codec.command(IpvsCodec.FLUSH, IpvsCodec.ACKNOWLEDGE));
+        execute(codec.command(IpvsCodec.FLUSH, IpvsCodec.ACKNOWLEDGE));
     }
 
-    private void ask(NetlinkMessage message) throws SystemCallException {
-        List<NetlinkReply> _ = socket.ask(message);
+    private void execute(NetlinkMessage message) throws SystemCallException {
+        List<NetlinkReply> _ = socket.request(message);
     }
 
     @Override

@@ -75,18 +75,18 @@ final class IpvsCodec {
     /** Encodes a command for a service. */
     NetlinkMessage service(int command, int flags, IpvsService service) {
         NetlinkMessage message = command(command, flags);
-        int at = message.begin(SERVICE | NetlinkMessage.NESTED);
-        describe(message, service);
-        return message.end(at);
+        int at = message.beginNested(SERVICE | NetlinkMessage.NESTED);
+        appendService(message, service);
+        return message.endNested(at);
     }
 
     /** Encodes a command for a destination of a service. */
     NetlinkMessage destination(int command, IpvsService of, IpvsDestination destination) {
         NetlinkMessage message = service(command, ACKNOWLEDGE, of);
-        int at = message.begin(DESTINATION | NetlinkMessage.NESTED);
+        int at = message.beginNested(DESTINATION | NetlinkMessage.NESTED);
         IpAddress address = destination.address();
         message.attribute(DESTINATION_FAMILY, number(addressFamily(address.v6())));
-        message.attribute(DESTINATION_ADDRESS, octets(address));
+        message.attribute(DESTINATION_ADDRESS, addressBytes(address));
         message.attribute(DESTINATION_PORT, port(destination.port()));
         message.attribute(DESTINATION_FORWARDING, destination.forwarding().number());
         message.attribute(DESTINATION_WEIGHT, destination.weight());
@@ -95,17 +95,17 @@ final class IpvsCodec {
         }
         message.attribute(DESTINATION_UPPER, (int) destination.upperThreshold());
         message.attribute(DESTINATION_LOWER, (int) destination.lowerThreshold());
-        return message.end(at);
+        return message.endNested(at);
     }
 
-    private static void describe(NetlinkMessage message, IpvsService service) {
+    private static void appendService(NetlinkMessage message, IpvsService service) {
         message.attribute(SERVICE_FAMILY, number(addressFamily(service.key().v6())));
         switch (service.key()) {
             case IpvsService.Key.Mark(long mark, boolean _) ->
                     message.attribute(SERVICE_MARK, (int) mark);
             case IpvsService.Key.Address(int protocol, IpAddress address, int port) ->
                     message.attribute(SERVICE_PROTOCOL, number(protocol))
-                            .attribute(SERVICE_ADDRESS, octets(address))
+                            .attribute(SERVICE_ADDRESS, addressBytes(address))
                             .attribute(SERVICE_PORT, port(port));
         }
         message.attribute(SERVICE_SCHEDULER, service.scheduler());
@@ -140,7 +140,7 @@ final class IpvsCodec {
         return ByteBuffer.allocate(2).putShort((short) port).array();
     }
 
-    private static byte[] octets(IpAddress address) {
+    private static byte[] addressBytes(IpAddress address) {
         return Arrays.copyOf(address.toBytes(), ADDRESS_BYTES);
     }
 
@@ -153,72 +153,72 @@ final class IpvsCodec {
         return message.nested(SERVICE).map(IpvsCodec::service);
     }
 
-    private static IpvsService service(Attributes told) {
-        boolean v6 = shortNumber(told, SERVICE_FAMILY) == SocketAddresses.AF_INET6;
-        int flags = told.number(SERVICE_FLAGS).orElse(0);
+    private static IpvsService service(Attributes attributes) {
+        boolean v6 = shortNumber(attributes, SERVICE_FAMILY) == SocketAddresses.AF_INET6;
+        int flags = attributes.number(SERVICE_FLAGS).orElse(0);
         return new IpvsService(
-                key(told, v6),
-                told.text(SERVICE_SCHEDULER).orElse(""),
+                key(attributes, v6),
+                attributes.text(SERVICE_SCHEDULER).orElse(""),
                 flags & ~HASHED,
-                told.number(SERVICE_TIMEOUT).orElse(0),
-                maskBits(told, v6));
+                attributes.number(SERVICE_TIMEOUT).orElse(0),
+                maskBits(attributes, v6));
     }
 
-    private static IpvsService.Key key(Attributes told, boolean v6) {
-        Optional<Integer> mark = told.number(SERVICE_MARK).filter(number -> number != 0);
+    private static IpvsService.Key key(Attributes attributes, boolean v6) {
+        Optional<Integer> mark = attributes.number(SERVICE_MARK).filter(number -> number != 0);
         if (mark.isPresent()) {
             return new IpvsService.Key.Mark(Integer.toUnsignedLong(mark.get()), v6);
         }
         return new IpvsService.Key.Address(
-                shortNumber(told, SERVICE_PROTOCOL),
-                address(told, SERVICE_ADDRESS, v6),
-                portOf(told, SERVICE_PORT));
+                shortNumber(attributes, SERVICE_PROTOCOL),
+                address(attributes, SERVICE_ADDRESS, v6),
+                portOf(attributes, SERVICE_PORT));
     }
 
-    private static int maskBits(Attributes told, boolean v6) {
+    private static int maskBits(Attributes attributes, boolean v6) {
         if (v6) {
-            return told.number(SERVICE_MASK).orElse(0);
+            return attributes.number(SERVICE_MASK).orElse(0);
         }
         // The bit count does not depend on byte order.
-        return told.number(SERVICE_MASK).map(Integer::bitCount).orElse(V4_BITS);
+        return attributes.number(SERVICE_MASK).map(Integer::bitCount).orElse(V4_BITS);
     }
 
     /** Decodes a destination from a kernel reply. @param v6 the service's family, used because old kernels omit the destination's */
     static Optional<IpvsDestination> readDestination(Attributes message, boolean v6) {
-        return message.nested(DESTINATION).map(told -> destination(told, v6));
+        return message.nested(DESTINATION).map(attributes -> destination(attributes, v6));
     }
 
-    private static IpvsDestination destination(Attributes told, boolean v6) {
+    private static IpvsDestination destination(Attributes attributes, boolean v6) {
         boolean ownV6 =
-                told.bytes(DESTINATION_FAMILY).isPresent()
-                        ? shortNumber(told, DESTINATION_FAMILY) == SocketAddresses.AF_INET6
+                attributes.bytes(DESTINATION_FAMILY).isPresent()
+                        ? shortNumber(attributes, DESTINATION_FAMILY) == SocketAddresses.AF_INET6
                         : v6;
         return new IpvsDestination(
-                address(told, DESTINATION_ADDRESS, ownV6),
-                portOf(told, DESTINATION_PORT),
-                IpvsDestination.Forwarding.of(told.number(DESTINATION_FORWARDING).orElse(0)),
-                told.number(DESTINATION_WEIGHT).orElse(0),
-                Integer.toUnsignedLong(told.number(DESTINATION_UPPER).orElse(0)),
-                Integer.toUnsignedLong(told.number(DESTINATION_LOWER).orElse(0)));
+                address(attributes, DESTINATION_ADDRESS, ownV6),
+                portOf(attributes, DESTINATION_PORT),
+                IpvsDestination.Forwarding.of(attributes.number(DESTINATION_FORWARDING).orElse(0)),
+                attributes.number(DESTINATION_WEIGHT).orElse(0),
+                Integer.toUnsignedLong(attributes.number(DESTINATION_UPPER).orElse(0)),
+                Integer.toUnsignedLong(attributes.number(DESTINATION_LOWER).orElse(0)));
     }
 
-    private static IpAddress address(Attributes told, int attribute, boolean v6) {
-        byte[] octets = told.bytes(attribute).orElse(new byte[ADDRESS_BYTES]);
-        return IpAddress.ofBytes(Arrays.copyOf(octets, v6 ? ADDRESS_BYTES : V4_BYTES));
+    private static IpAddress address(Attributes attributes, int attribute, boolean v6) {
+        byte[] bytes = attributes.bytes(attribute).orElse(new byte[ADDRESS_BYTES]);
+        return IpAddress.ofBytes(Arrays.copyOf(bytes, v6 ? ADDRESS_BYTES : V4_BYTES));
     }
 
-    private static int shortNumber(Attributes told, int attribute) {
-        return told.bytes(attribute)
-                .filter(octets -> octets.length >= 2)
-                .map(octets -> ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder()).getShort())
+    private static int shortNumber(Attributes attributes, int attribute) {
+        return attributes.bytes(attribute)
+                .filter(bytes -> bytes.length >= 2)
+                .map(bytes -> ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getShort())
                 .map(Short::toUnsignedInt)
                 .orElse(0);
     }
 
-    private static int portOf(Attributes told, int attribute) {
-        return told.bytes(attribute)
-                .filter(octets -> octets.length >= 2)
-                .map(octets -> Short.toUnsignedInt(ByteBuffer.wrap(octets).getShort()))
+    private static int portOf(Attributes attributes, int attribute) {
+        return attributes.bytes(attribute)
+                .filter(bytes -> bytes.length >= 2)
+                .map(bytes -> Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort()))
                 .orElse(0);
     }
 }

@@ -7,5 +7,5 @@ public record Flow(
         int protocol,
         IpAddress destination,
         int destinationPort,
-        IpAddress answerer,
-        int answererPort) {}
+        IpAddress replySource,
+        int replySourcePort) {}

@@ -38,8 +38,8 @@ final class FlowCodec {
     }
 
     /** Encodes a request to delete a dumped entry. Includes its ID, so that a newer connection with the same addresses is not deleted. */
-    static NetlinkMessage delete(boolean v6, Body told) {
-        Attributes attributes = told.attributes(HEADER_BYTES);
+    static NetlinkMessage delete(boolean v6, Body entry) {
+        Attributes attributes = entry.attributes(HEADER_BYTES);
         NetlinkMessage message =
                 new NetlinkMessage(DELETE, Rtnetlink.NLM_F_ACK, header(v6))
                         .attribute(
@@ -55,8 +55,8 @@ final class FlowCodec {
     }
 
     /** Decodes an entry. Returns empty for a protocol without ports. */
-    static Optional<Flow> flow(Body told) {
-        Attributes attributes = told.attributes(HEADER_BYTES);
+    static Optional<Flow> flow(Body entry) {
+        Attributes attributes = entry.attributes(HEADER_BYTES);
         Optional<Attributes> original = attributes.nested(ORIGINAL);
         Optional<Attributes> reply = attributes.nested(REPLY);
         Optional<Attributes> protocol = original.flatMap(each -> each.nested(TUPLE_PROTOCOL));
@@ -88,6 +88,6 @@ final class FlowCodec {
 
     private static Optional<Integer> port(Attributes protocol, int which) {
         return protocol.bytes(which)
-                .map(octets -> Short.toUnsignedInt(ByteBuffer.wrap(octets).getShort()));
+                .map(bytes -> Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort()));
     }
 }

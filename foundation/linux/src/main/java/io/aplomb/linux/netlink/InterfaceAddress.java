@@ -22,13 +22,13 @@ public record InterfaceAddress(int linkIndex, HostAddress address, int protocol)
         return attributes
                 .bytes(Rtnetlink.IFA_LOCAL)
                 .or(() -> attributes.bytes(Rtnetlink.IFA_ADDRESS))
-                .filter(octets -> octets.length == 4 || octets.length == 16)
+                .filter(bytes -> bytes.length == 4 || bytes.length == 16)
                 .map(
-                        octets ->
+                        bytes ->
                                 new InterfaceAddress(
                                         body.intAt(INDEX_OFFSET),
                                         new HostAddress(
-                                                IpAddress.ofBytes(octets),
+                                                IpAddress.ofBytes(bytes),
                                                 body.byteAt(PREFIX_OFFSET)),
                                         protocol));
     }

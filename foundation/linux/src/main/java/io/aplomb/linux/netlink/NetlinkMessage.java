@@ -14,11 +14,11 @@ public final class NetlinkMessage {
     static final int HEADER_BYTES = 16;
     static final int ATTRIBUTE_HEADER_BYTES = 4;
     private static final int ALIGNMENT = 4;
-    private static final int USUAL_BYTES = 512;
+    private static final int INITIAL_BYTES = 512;
     static final int TYPE_OFFSET = 4;
     private static final int SEQUENCE_OFFSET = 8;
 
-    private ByteBuffer out = ByteBuffer.allocate(USUAL_BYTES).order(ByteOrder.nativeOrder());
+    private ByteBuffer out = ByteBuffer.allocate(INITIAL_BYTES).order(ByteOrder.nativeOrder());
 
     /** Starts a message. @param type a message type such as RTM_NEWADDR @param flags NLM_F_* flags; NLM_F_REQUEST is always added @param fixed the struct that precedes the attributes */
     public NetlinkMessage(int type, int flags, byte[] fixed) {
@@ -48,8 +48,8 @@ public final class NetlinkMessage {
         return attribute(type, Arrays.copyOf(text, text.length + 1));
     }
 
-    /** Starts a nested attribute and returns the offset to pass to {@link #end}. */
-    public int begin(int type) {
+    /** Starts a nested attribute and returns the offset to pass to {@link #endNested}. */
+    public int beginNested(int type) {
         reserve(ATTRIBUTE_HEADER_BYTES);
         int at = out.position();
         out.putShort((short) 0).putShort((short) type);
@@ -57,8 +57,8 @@ public final class NetlinkMessage {
     }
 
     /** Ends a nested attribute. */
-    public NetlinkMessage end(int begun) {
-        out.putShort(begun, (short) (out.position() - begun));
+    public NetlinkMessage endNested(int startOffset) {
+        out.putShort(startOffset, (short) (out.position() - startOffset));
         return this;
     }
 
@@ -77,9 +77,9 @@ public final class NetlinkMessage {
     }
 
     /** Grows the buffer to fit this many more bytes plus padding. */
-    private void reserve(int octets) {
-        if (out.remaining() < octets + ALIGNMENT) {
-            int larger = Math.max(2 * out.capacity(), out.position() + octets + ALIGNMENT);
+    private void reserve(int bytes) {
+        if (out.remaining() < bytes + ALIGNMENT) {
+            int larger = Math.max(2 * out.capacity(), out.position() + bytes + ALIGNMENT);
             out = ByteBuffer.allocate(larger).order(ByteOrder.nativeOrder()).put(out.flip());
         }
     }

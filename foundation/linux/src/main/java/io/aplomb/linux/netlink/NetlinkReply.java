@@ -47,45 +47,45 @@ public record NetlinkReply(int type, int sequence, Body body) {
     /** Payload after the netlink header, read in host byte order. */
     public static final class Body {
 
-        private final ByteBuffer octets;
+        private final ByteBuffer bytes;
 
         /** Wraps the array without copying. The caller must not modify it afterwards. */
-        public Body(byte[] octets) {
-            this.octets = ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder());
+        public Body(byte[] bytes) {
+            this.bytes = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         }
 
         /** Returns the length in bytes. */
         public int length() {
-            return octets.limit();
+            return bytes.limit();
         }
 
         /** Returns the unsigned byte at the offset. */
         public int byteAt(int offset) {
-            return Byte.toUnsignedInt(octets.get(offset));
+            return Byte.toUnsignedInt(bytes.get(offset));
         }
 
         /** Returns the unsigned 16-bit value at the offset. */
         public int shortAt(int offset) {
-            return Short.toUnsignedInt(octets.getShort(offset));
+            return Short.toUnsignedInt(bytes.getShort(offset));
         }
 
         /** Returns the 32-bit value at the offset. */
         public int intAt(int offset) {
-            return octets.getInt(offset);
+            return bytes.getInt(offset);
         }
 
         /** Parses the attributes that follow a fixed part of the given size. */
         public Attributes attributes(int fixedBytes) {
             Map<Integer, byte[]> found = new TreeMap<>();
             int at = fixedBytes;
-            while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= octets.limit()) {
+            while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= bytes.limit()) {
                 int length = shortAt(at);
                 if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES
-                        || at + length > octets.limit()) {
+                        || at + length > bytes.limit()) {
                     break;
                 }
                 byte[] value = new byte[length - NetlinkMessage.ATTRIBUTE_HEADER_BYTES];
-                octets.get(at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES, value);
+                bytes.get(at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES, value);
                 found.put(shortAt(at + 2) & TYPE_MASK, value);
                 at += aligned(length);
             }
@@ -96,14 +96,14 @@ public record NetlinkReply(int type, int sequence, Body body) {
         public List<byte[]> repeated(int fixedBytes) {
             List<byte[]> found = new ArrayList<>();
             int at = fixedBytes;
-            while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= octets.limit()) {
+            while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= bytes.limit()) {
                 int length = shortAt(at);
                 if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES
-                        || at + length > octets.limit()) {
+                        || at + length > bytes.limit()) {
                     break;
                 }
                 byte[] value = new byte[length - NetlinkMessage.ATTRIBUTE_HEADER_BYTES];
-                octets.get(at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES, value);
+                bytes.get(at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES, value);
                 found.add(value);
                 at += aligned(length);
             }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class NetlinkSocket implements Closeable {
 
     /** Reply timeout, far longer than the kernel needs. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final RawSocket socket;
     private final Poller poller;
@@ -32,22 +32,22 @@ public final class NetlinkSocket implements Closeable {
         try {
             socket.bind(SocketAddresses.netlink(0));
             return new NetlinkSocket(socket, Poller.open());
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             socket.close();
-            throw refused;
+            throw e;
         }
     }
 
     /** Sends a request and returns all its replies. @param message a message that requests a dump or an acknowledgement @throws SystemCallException with the errno from the kernel's reply */
-    public List<NetlinkReply> ask(NetlinkMessage message) throws SystemCallException {
+    public List<NetlinkReply> request(NetlinkMessage message) throws SystemCallException {
         sequence++;
         socket.send(message.encode(sequence), SocketAddresses.netlink(0));
-        List<NetlinkReply> answers = new ArrayList<>();
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        List<NetlinkReply> replies = new ArrayList<>();
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() < deadlineNs) {
             Optional<Datagram> next = socket.receive();
             if (next.isEmpty()) {
-                List<Integer> _ = poller.await(List.of(socket.fd()), PATIENCE_NS);
+                List<Integer> _ = poller.await(List.of(socket.fd()), TIMEOUT_NS);
                 continue;
             }
             for (NetlinkReply reply : NetlinkReply.parse(next.get().bytes())) {
@@ -56,16 +56,16 @@ public final class NetlinkSocket implements Closeable {
                 }
                 switch (reply.type()) {
                     case Rtnetlink.NLMSG_DONE -> {
-                        return answers;
+                        return replies;
                     }
                     case Rtnetlink.NLMSG_ERROR -> {
                         int errno = -reply.body().intAt(0);
                         if (errno != 0) {
                             throw new SystemCallException("netlink", errno);
                         }
-                        return answers;
+                        return replies;
                     }
-                    default -> answers.add(reply);
+                    default -> replies.add(reply);
                 }
             }
         }

@@ -25,12 +25,12 @@ public final class Network implements Closeable {
     /** Returns all interfaces. */
     public List<Link> links() throws SystemCallException {
         List<Link> links = new ArrayList<>();
-        NetlinkMessage question =
+        NetlinkMessage request =
                 new NetlinkMessage(
                         Rtnetlink.RTM_GETLINK,
                         Rtnetlink.NLM_F_DUMP,
                         new byte[Rtnetlink.LINK_BYTES]);
-        for (NetlinkReply message : ask(question)) {
+        for (NetlinkReply message : execute(request)) {
             if (message.type() == Rtnetlink.RTM_NEWLINK) {
                 links.add(Link.of(message.body()));
             }
@@ -46,12 +46,12 @@ public final class Network implements Closeable {
     /** Returns the addresses of all interfaces. */
     public List<InterfaceAddress> addresses() throws SystemCallException {
         List<InterfaceAddress> addresses = new ArrayList<>();
-        NetlinkMessage question =
+        NetlinkMessage request =
                 new NetlinkMessage(
                         Rtnetlink.RTM_GETADDR,
                         Rtnetlink.NLM_F_DUMP,
                         new byte[Rtnetlink.ADDRESS_BYTES]);
-        for (NetlinkReply message : ask(question)) {
+        for (NetlinkReply message : execute(request)) {
             if (message.type() == Rtnetlink.RTM_NEWADDR) {
                 InterfaceAddress.of(message.body()).ifPresent(addresses::add);
             }
@@ -62,17 +62,17 @@ public final class Network implements Closeable {
     /** Adds an address or renews an existing one. @param lifetimeS seconds after which the kernel removes the address, or 0 for never @throws SystemCallException with ENODEV, EPERM or EADDRNOTAVAIL, among others */
     public void setAddress(InterfaceAddress address, AddressOptions options, long lifetimeS)
             throws SystemCallException {
-        List<NetlinkReply> _ = ask(AddressCodec.set(address, options, lifetimeS));
+        List<NetlinkReply> _ = execute(AddressCodec.set(address, options, lifetimeS));
     }
 
     /** Removes an address. Succeeds if it is already absent. */
     public void removeAddress(InterfaceAddress address) throws SystemCallException {
         try {
-            List<NetlinkReply> _ = ask(AddressCodec.remove(address));
-        } catch (SystemCallException refused) {
-            if (refused.errno() != SystemCallException.EADDRNOTAVAIL
-                    && refused.errno() != SystemCallException.ENODEV) {
-                throw refused;
+            List<NetlinkReply> _ = execute(AddressCodec.remove(address));
+        } catch (SystemCallException e) {
+            if (e.errno() != SystemCallException.EADDRNOTAVAIL
+                    && e.errno() != SystemCallException.ENODEV) {
+                throw e;
             }
         }
     }
@@ -87,17 +87,17 @@ public final class Network implements Closeable {
                         .attribute(Rtnetlink.IFLA_IFNAME, name)
                         .attribute(Rtnetlink.IFLA_LINK, baseIndex)
                         .attribute(Rtnetlink.IFLA_ADDRESS, mac);
-        int info = message.begin(Rtnetlink.IFLA_LINKINFO);
+        int info = message.beginNested(Rtnetlink.IFLA_LINKINFO);
         message.attribute(Rtnetlink.IFLA_INFO_KIND, "macvlan");
-        int data = message.begin(Rtnetlink.IFLA_INFO_DATA);
+        int data = message.beginNested(Rtnetlink.IFLA_INFO_DATA);
         message.attribute(Rtnetlink.IFLA_MACVLAN_MODE, Rtnetlink.MACVLAN_MODE_PRIVATE);
-        List<NetlinkReply> _ = ask(message.end(data).end(info));
+        List<NetlinkReply> _ = execute(message.endNested(data).endNested(info));
     }
 
     /** Removes an interface. */
     public void removeLink(int index) throws SystemCallException {
         List<NetlinkReply> _ =
-                ask(
+                execute(
                         new NetlinkMessage(
                                 Rtnetlink.RTM_DELLINK,
                                 Rtnetlink.NLM_F_ACK,
@@ -114,8 +114,8 @@ public final class Network implements Closeable {
                 .array();
     }
 
-    private List<NetlinkReply> ask(NetlinkMessage message) throws SystemCallException {
-        return socket.ask(message);
+    private List<NetlinkReply> execute(NetlinkMessage message) throws SystemCallException {
+        return socket.request(message);
     }
 
     @Override

@@ -34,16 +34,16 @@ public final class NetworkEvents implements Closeable {
         try {
             socket.filter(routesOf(routeProtocol));
             socket.bind(SocketAddresses.netlink(groups));
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             socket.close();
-            throw refused;
+            throw e;
         }
         return new NetworkEvents(socket);
     }
 
     /** Filters route events in the kernel, because an Internet router may have a million unrelated routes. */
     private static BpfProgram routesOf(int protocol) {
-        return BpfProgram.butKinds(
+        return BpfProgram.excludeTypes(
                 NetlinkMessage.TYPE_OFFSET,
                 inNetworkOrder(Rtnetlink.RTM_NEWROUTE),
                 inNetworkOrder(Rtnetlink.RTM_DELROUTE),
@@ -73,9 +73,9 @@ public final class NetworkEvents implements Closeable {
                 }
                 next = socket.receive();
             }
-        } catch (SystemCallException refused) {
-            if (refused.errno() != SystemCallException.ENOBUFS) {
-                throw refused;
+        } catch (SystemCallException e) {
+            if (e.errno() != SystemCallException.ENOBUFS) {
+                throw e;
             }
             events.add(new NetworkEvent.Lost());
         }

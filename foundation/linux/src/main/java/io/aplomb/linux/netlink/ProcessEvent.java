@@ -7,7 +7,7 @@ public sealed interface ProcessEvent {
     record Changed(int pid) implements ProcessEvent {}
 
     /** A process exited. */
-    record Ended(int pid) implements ProcessEvent {}
+    record Exited(int pid) implements ProcessEvent {}
 
     /** Events were lost, so cached state must be reloaded. */
     record Lost() implements ProcessEvent {}

@@ -33,7 +33,7 @@ public final class ProcessEvents implements Closeable {
     private static final int EVENT_BYTES = DATA_OFFSET + 8;
     private static final int CHILD_OFFSET = DATA_OFFSET + 8;
 
-    private static final int ANSWER = 0;
+    private static final int ACK = 0;
     private static final int FORK = 0x0000_0001;
     private static final int EXEC = 0x0000_0002;
     private static final int NAME = 0x0000_0200;
@@ -47,7 +47,7 @@ public final class ProcessEvents implements Closeable {
     private static final int BUFFER_BYTES = 1 << 20;
 
     /** The kernel normally replies before the request returns; the margin is for a busy machine. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RawSocket socket;
 
@@ -64,11 +64,11 @@ public final class ProcessEvents implements Closeable {
             enlarge(socket);
             socket.bind(SocketAddresses.netlink(CN_IDX_PROC));
             socket.send(request(PROC_CN_MCAST_LISTEN), SocketAddresses.netlink(0));
-            awaitAnswer(socket);
+            awaitAck(socket);
             return new ProcessEvents(socket);
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             socket.close();
-            throw refused;
+            throw e;
         }
     }
 
@@ -85,7 +85,7 @@ public final class ProcessEvents implements Closeable {
         int header = NetlinkMessage.HEADER_BYTES;
         return BpfProgram.equalPairs(
                 header + EVENT_OFFSET,
-                ANSWER,
+                ACK,
                 List.of(
                         new BpfProgram.Pair(inNetworkOrder(FORK), header + CHILD_OFFSET),
                         new BpfProgram.Pair(inNetworkOrder(EXEC), header + DATA_OFFSET),
@@ -106,18 +106,18 @@ public final class ProcessEvents implements Closeable {
     }
 
     /** Waits for the acknowledgement, which the kernel never sends outside the initial PID namespace. */
-    private static void awaitAnswer(RawSocket socket) throws SystemCallException {
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+    private static void awaitAck(RawSocket socket) throws SystemCallException {
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         try (Poller poller = Poller.open()) {
             while (System.nanoTime() - deadlineNs < 0) {
                 Optional<Datagram> next = socket.receive();
                 if (next.isEmpty()) {
-                    List<Integer> _ = poller.await(List.of(socket.fd()), PATIENCE_NS);
+                    List<Integer> _ = poller.await(List.of(socket.fd()), TIMEOUT_NS);
                     continue;
                 }
                 for (NetlinkReply reply : NetlinkReply.parse(next.get().bytes())) {
                     Body body = reply.body();
-                    if (body.length() >= EVENT_BYTES && body.intAt(EVENT_OFFSET) == ANSWER) {
+                    if (body.length() >= EVENT_BYTES && body.intAt(EVENT_OFFSET) == ACK) {
                         int errno = body.intAt(DATA_OFFSET);
                         if (errno != 0) {
                             throw new SystemCallException("process connector", errno);
@@ -146,9 +146,9 @@ public final class ProcessEvents implements Closeable {
                 }
                 next = socket.receive();
             }
-        } catch (SystemCallException refused) {
-            if (refused.errno() != SystemCallException.ENOBUFS) {
-                throw refused;
+        } catch (SystemCallException e) {
+            if (e.errno() != SystemCallException.ENOBUFS) {
+                throw e;
             }
             events.add(new ProcessEvent.Lost());
         }
@@ -165,7 +165,7 @@ public final class ProcessEvents implements Closeable {
                             ? Optional.empty()
                             : Optional.of(new ProcessEvent.Changed(body.intAt(CHILD_OFFSET)));
             case EXEC, NAME -> Optional.of(new ProcessEvent.Changed(body.intAt(DATA_OFFSET)));
-            case EXIT -> Optional.of(new ProcessEvent.Ended(body.intAt(DATA_OFFSET)));
+            case EXIT -> Optional.of(new ProcessEvent.Exited(body.intAt(DATA_OFFSET)));
             default -> Optional.empty();
         };
     }
@@ -175,7 +175,7 @@ public final class ProcessEvents implements Closeable {
     public void close() {
         try {
             socket.send(request(PROC_CN_MCAST_IGNORE), SocketAddresses.netlink(0));
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             // Harmless: the kernel only keeps generating events that no process reads.
             return;
         } finally {

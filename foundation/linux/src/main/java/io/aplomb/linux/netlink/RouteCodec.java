@@ -42,8 +42,8 @@ final class RouteCodec {
             message.attribute(Rtnetlink.RTA_PRIORITY, (int) key.metric());
         }
         if (route.mtu() != 0) {
-            int metrics = message.begin(Rtnetlink.RTA_METRICS);
-            message.attribute(Rtnetlink.RTAX_MTU, route.mtu()).end(metrics);
+            int metrics = message.beginNested(Rtnetlink.RTA_METRICS);
+            message.attribute(Rtnetlink.RTAX_MTU, route.mtu()).endNested(metrics);
         }
         if (route.hops().size() > 1) {
             message.attribute(Rtnetlink.RTA_MULTIPATH, hops(route));
@@ -85,9 +85,9 @@ final class RouteCodec {
 
     /** Encodes one {@code struct rtnexthop} per hop, each followed by its gateway attribute. */
     private static byte[] hops(Route route) {
-        int most = Rtnetlink.NEXT_HOP_BYTES + NetlinkMessage.ATTRIBUTE_HEADER_BYTES + 16;
+        int maxHopBytes = Rtnetlink.NEXT_HOP_BYTES + NetlinkMessage.ATTRIBUTE_HEADER_BYTES + 16;
         ByteBuffer out =
-                ByteBuffer.allocate(most * route.hops().size()).order(ByteOrder.nativeOrder());
+                ByteBuffer.allocate(maxHopBytes * route.hops().size()).order(ByteOrder.nativeOrder());
         for (Route.Hop hop : route.hops()) {
             int start = out.position();
             out.putShort((short) 0);
@@ -95,15 +95,15 @@ final class RouteCodec {
             out.put((byte) (hop.weight() - 1)).putInt(hop.linkIndex());
             IpAddress gateway = hop.gateway();
             if (gateway != null) {
-                byte[] octets = gateway.toBytes();
-                out.putShort((short) (NetlinkMessage.ATTRIBUTE_HEADER_BYTES + octets.length));
-                out.putShort((short) Rtnetlink.RTA_GATEWAY).put(octets);
+                byte[] bytes = gateway.toBytes();
+                out.putShort((short) (NetlinkMessage.ATTRIBUTE_HEADER_BYTES + bytes.length));
+                out.putShort((short) Rtnetlink.RTA_GATEWAY).put(bytes);
             }
             out.putShort(start, (short) (out.position() - start));
         }
-        byte[] octets = new byte[out.position()];
-        out.flip().get(octets);
-        return octets;
+        byte[] bytes = new byte[out.position()];
+        out.flip().get(bytes);
+        return bytes;
     }
 
     /** Decodes the key from a kernel message. Returns empty unless it is an IPv4 or IPv6 route. */
@@ -120,7 +120,7 @@ final class RouteCodec {
         IpAddress address =
                 attributes
                         .bytes(Rtnetlink.RTA_DST)
-                        .filter(octets -> octets.length == (v6 ? 16 : 4))
+                        .filter(bytes -> bytes.length == (v6 ? 16 : 4))
                         .map(IpAddress::ofBytes)
                         .orElse(v6 ? IpAddress.v6(0, 0) : IpAddress.v4(0));
         int table = attributes.number(Rtnetlink.RTA_TABLE).orElse(body.byteAt(TABLE_OFFSET));

@@ -12,14 +12,14 @@ public record RouteKey(
             Map.of(UNICAST, "unicast", 6, "blackhole", 7, "unreachable", 8, "prohibit", 9, "throw");
 
     /** Returns whether a key reported by the kernel denotes the route that was added with this key. */
-    public boolean isToldAs(RouteKey told) {
-        boolean sameMetric = metric == told.metric || (metric == 0 && destination.address().v6());
+    public boolean matches(RouteKey reported) {
+        boolean sameMetric = metric == reported.metric || (metric == 0 && destination.address().v6());
         return sameMetric
-                && kind == told.kind
-                && destination.equals(told.destination)
-                && table == told.table
-                && tos == told.tos
-                && protocol == told.protocol;
+                && kind == reported.kind
+                && destination.equals(reported.destination)
+                && table == reported.table
+                && tos == reported.tos
+                && protocol == reported.protocol;
     }
 
     /** Returns the syntax that {@code ip route del} accepts. */

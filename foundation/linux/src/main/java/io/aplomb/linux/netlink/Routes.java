@@ -30,13 +30,13 @@ public final class Routes implements Closeable {
                         | (append ? Rtnetlink.NLM_F_APPEND : 0);
         try {
             List<NetlinkReply> _ =
-                    socket.ask(RouteCodec.message(Rtnetlink.RTM_NEWROUTE, flags, route));
+                    socket.request(RouteCodec.message(Rtnetlink.RTM_NEWROUTE, flags, route));
             return true;
-        } catch (SystemCallException refused) {
-            if (refused.errno() == SystemCallException.EEXIST) {
+        } catch (SystemCallException e) {
+            if (e.errno() == SystemCallException.EEXIST) {
                 return false;
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -44,12 +44,12 @@ public final class Routes implements Closeable {
     public void remove(Route route) throws SystemCallException {
         try {
             List<NetlinkReply> _ =
-                    socket.ask(
+                    socket.request(
                             RouteCodec.message(Rtnetlink.RTM_DELROUTE, Rtnetlink.NLM_F_ACK, route));
-        } catch (SystemCallException refused) {
-            if (refused.errno() != SystemCallException.ESRCH
-                    && refused.errno() != SystemCallException.ENODEV) {
-                throw refused;
+        } catch (SystemCallException e) {
+            if (e.errno() != SystemCallException.ESRCH
+                    && e.errno() != SystemCallException.ENODEV) {
+                throw e;
             }
         }
     }
@@ -60,14 +60,14 @@ public final class Routes implements Closeable {
     }
 
     /** Returns the routes of a protocol from all tables. */
-    public List<RouteKey> of(int protocol) throws SystemCallException {
+    public List<RouteKey> list(int protocol) throws SystemCallException {
         List<RouteKey> keys = new ArrayList<>();
         for (int family : new int[] {SocketAddresses.AF_INET, SocketAddresses.AF_INET6}) {
             byte[] header = new byte[Rtnetlink.ROUTE_BYTES];
             header[0] = (byte) family;
-            NetlinkMessage question =
+            NetlinkMessage request =
                     new NetlinkMessage(Rtnetlink.RTM_GETROUTE, Rtnetlink.NLM_F_DUMP, header);
-            for (NetlinkReply message : socket.ask(question)) {
+            for (NetlinkReply message : socket.request(request)) {
                 if (message.type() == Rtnetlink.RTM_NEWROUTE) {
                     RouteCodec.key(message.body())
                             .filter(key -> key.protocol() == protocol)

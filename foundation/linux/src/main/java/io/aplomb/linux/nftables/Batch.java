@@ -42,7 +42,7 @@ public final class Batch {
     private static final int RANGE_END = 1;
 
     /** Maximum elements per message. An attribute holds at most 65535 bytes, and an element takes about 80. */
-    private static final int ELEMENTS_A_MESSAGE = 400;
+    private static final int ELEMENTS_PER_MESSAGE = 400;
 
     private final List<Change> changes = new ArrayList<>();
     private final Map<String, Integer> setIds = new HashMap<>();
@@ -89,14 +89,14 @@ public final class Batch {
         NetlinkMessage message =
                 message(NEW_CHAIN, CREATE, family).attribute(1, table).attribute(3, chain);
         if (hook != null) {
-            message.attribute(7, hook.type().word());
+            message.attribute(7, hook.type().keyword());
             if (!hook.accept()) {
                 message.attribute(5, ExpressionCodec.number(0));
             }
-            int at = message.begin(4 | NetlinkMessage.NESTED);
+            int at = message.beginNested(4 | NetlinkMessage.NESTED);
             message.attribute(1, ExpressionCodec.number(hook.point().number()));
             message.attribute(2, ExpressionCodec.number(hook.priority()));
-            message.end(at);
+            message.endNested(at);
         }
         return add("chain " + chain, message);
     }
@@ -120,14 +120,14 @@ public final class Batch {
         List<Expression> steps = List.copyOf(expressions);
         NetlinkMessage message =
                 message(NEW_RULE, CREATE | APPEND, family).attribute(1, table).attribute(2, chain);
-        int list = message.begin(4 | NetlinkMessage.NESTED);
+        int list = message.beginNested(4 | NetlinkMessage.NESTED);
         ExpressionCodec codec = new ExpressionCodec(message, setIds);
         for (Expression step : steps) {
-            int at = message.begin(1 | NetlinkMessage.NESTED);
+            int at = message.beginNested(1 | NetlinkMessage.NESTED);
             codec.expression(step);
-            message.end(at);
+            message.endNested(at);
         }
-        return add("rule in chain " + chain, message.end(list));
+        return add("rule in chain " + chain, message.endNested(list));
     }
 
     /** Adds a set or map unless it exists. */
@@ -146,8 +146,8 @@ public final class Batch {
         }
         message.attribute(10, ExpressionCodec.number(nextSetId));
         if (set.sizeLimit() > 0) {
-            int at = message.begin(9 | NetlinkMessage.NESTED);
-            message.attribute(1, ExpressionCodec.number(set.sizeLimit())).end(at);
+            int at = message.beginNested(9 | NetlinkMessage.NESTED);
+            message.attribute(1, ExpressionCodec.number(set.sizeLimit())).endNested(at);
         }
         if (set.timeoutMs() > 0) {
             message.attribute(11, ExpressionCodec.number(set.timeoutMs()));
@@ -172,14 +172,14 @@ public final class Batch {
 
     /** Adds elements to a set, using several messages if necessary. */
     public Batch addElements(Family family, String table, String set, List<SetElement> elements) {
-        for (int from = 0; from < elements.size(); from += ELEMENTS_A_MESSAGE) {
-            int to = Math.min(elements.size(), from + ELEMENTS_A_MESSAGE);
-            addSomeElements(family, table, set, elements.subList(from, to));
+        for (int from = 0; from < elements.size(); from += ELEMENTS_PER_MESSAGE) {
+            int to = Math.min(elements.size(), from + ELEMENTS_PER_MESSAGE);
+            addElementsMessage(family, table, set, elements.subList(from, to));
         }
         return this;
     }
 
-    private void addSomeElements(
+    private void addElementsMessage(
             Family family, String table, String set, List<SetElement> elements) {
         NetlinkMessage message =
                 message(NEW_ELEMENTS, CREATE, family).attribute(1, table).attribute(2, set);
@@ -187,12 +187,12 @@ public final class Batch {
         if (id != null) {
             message.attribute(4, ExpressionCodec.number(id));
         }
-        int list = message.begin(3 | NetlinkMessage.NESTED);
+        int list = message.beginNested(3 | NetlinkMessage.NESTED);
         ExpressionCodec codec = new ExpressionCodec(message, setIds);
         int count = 0;
         for (SetElement element : elements) {
             count++;
-            int at = message.begin(count | NetlinkMessage.NESTED);
+            int at = message.beginNested(count | NetlinkMessage.NESTED);
             if (element instanceof SetElement.RangeEnd) {
                 message.attribute(3, ExpressionCodec.number(RANGE_END));
             }
@@ -202,9 +202,9 @@ public final class Batch {
                 case SetElement.Entry entry -> codec.value(2, entry.value().toArray());
                 case SetElement.Decision decision -> codec.verdict(2, decision.verdict());
             }
-            message.end(at);
+            message.endNested(at);
         }
-        Batch _ = add("elements of " + set, message.end(list));
+        Batch _ = add("elements of " + set, message.endNested(list));
     }
 
     private Batch add(String text, NetlinkMessage message) {

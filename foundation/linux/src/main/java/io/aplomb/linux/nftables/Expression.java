@@ -81,7 +81,7 @@ public sealed interface Expression {
     record Mask(Register from, Register to, Bytes mask) implements Expression {}
 
     /** Loads a constant. */
-    record Immediate(Register to, Bytes octets) implements Expression {}
+    record Immediate(Register to, Bytes bytes) implements Expression {}
 
     /** Issues a verdict for the packet. */
     record Decide(Verdict verdict) implements Expression {}
@@ -108,11 +108,11 @@ public sealed interface Expression {
     }
 
     /** Modifies a dynamic set. @param value the value for a map, or null for a set @param timeoutMs the element's timeout, or 0 for the set's default */
-    record Learn(LearnKind kind, String set, Register key, @Nullable Register value, long timeoutMs)
+    record DynamicSet(DynamicSetOperation kind, String set, Register key, @Nullable Register value, long timeoutMs)
             implements Expression {}
 
     /** Operations of {@code enum nft_dynset_ops}. {@code UPDATE} adds an element, or only renews it if it exists. */
-    enum LearnKind {
+    enum DynamicSetOperation {
         ADD,
         UPDATE,
         DELETE;
@@ -143,7 +143,7 @@ public sealed interface Expression {
     record ToNetworkOrder(Register from, Register to) implements Expression {}
 
     /** Applies destination NAT to the connection and ends the chain. @param port null to keep the port */
-    record ChangeDestination(Family family, Register address, @Nullable Register port)
+    record DestinationNat(Family family, Register address, @Nullable Register port)
             implements Expression {}
 
     /** Rewrites the connection's source to this machine's address and ends the chain. */

@@ -46,7 +46,7 @@ final class ExpressionCodec {
 
     void expression(Expression expression) {
         out.attribute(EXPRESSION_NAME, name(expression));
-        int data = out.begin(EXPRESSION_DATA | NetlinkMessage.NESTED);
+        int data = out.beginNested(EXPRESSION_DATA | NetlinkMessage.NESTED);
         switch (expression) {
             case Expression.Payload payload -> payload(payload);
             case Expression.Meta(Expression.MetaKey key, Register to) ->
@@ -63,16 +63,16 @@ final class ExpressionCodec {
                 value(3, with.toArray());
             }
             case Expression.Mask mask -> mask(mask);
-            case Expression.Immediate(Register to, var octets) -> {
+            case Expression.Immediate(Register to, var bytes) -> {
                 out.attribute(1, number(to.number()));
-                value(2, octets.toArray());
+                value(2, bytes.toArray());
             }
             case Expression.Decide(Verdict verdict) -> {
                 out.attribute(1, number(VERDICT_REGISTER));
                 verdict(2, verdict);
             }
             case Expression.Lookup lookup -> lookup(lookup);
-            case Expression.Learn learn -> learn(learn);
+            case Expression.DynamicSet dynamicSet -> dynamicSet(dynamicSet);
             case Expression.Number(Expression.Numbering numbering, int modulus, Register to) ->
                     out.attribute(1, number(to.number()))
                             .attribute(2, number(modulus))
@@ -85,7 +85,7 @@ final class ExpressionCodec {
                             .attribute(3, number(1))
                             .attribute(4, number(NUMBER_BYTES))
                             .attribute(5, number(NUMBER_BYTES));
-            case Expression.ChangeDestination nat -> nat(nat);
+            case Expression.DestinationNat nat -> nat(nat);
             case Expression.Masquerade _, Expression.Counter _ -> {}
             case Expression.RejectPort(Family family) ->
                     out.attribute(1, number(0))
@@ -93,7 +93,7 @@ final class ExpressionCodec {
                                     2,
                                     family == Family.IP6 ? PORT_UNREACHABLE_6 : PORT_UNREACHABLE_4);
         }
-        out.end(data);
+        out.endNested(data);
     }
 
     private static String name(Expression expression) {
@@ -106,11 +106,11 @@ final class ExpressionCodec {
             case Expression.Mask _ -> "bitwise";
             case Expression.Immediate _, Expression.Decide _ -> "immediate";
             case Expression.Lookup _ -> "lookup";
-            case Expression.Learn _ -> "dynset";
+            case Expression.DynamicSet _ -> "dynset";
             case Expression.Number _ -> "numgen";
             case Expression.Hash _ -> "hash";
             case Expression.ToNetworkOrder _ -> "byteorder";
-            case Expression.ChangeDestination _ -> "nat";
+            case Expression.DestinationNat _ -> "nat";
             case Expression.Masquerade _ -> "masq";
             case Expression.Counter _ -> "counter";
             case Expression.RejectPort _ -> "reject";
@@ -148,18 +148,18 @@ final class ExpressionCodec {
         }
     }
 
-    private void learn(Expression.Learn learn) {
-        out.attribute(4, number(learn.key().number()));
-        Register value = learn.value();
+    private void dynamicSet(Expression.DynamicSet dynamicSet) {
+        out.attribute(4, number(dynamicSet.key().number()));
+        Register value = dynamicSet.value();
         if (value != null) {
             out.attribute(5, number(value.number()));
         }
-        out.attribute(3, number(learn.kind().number()));
-        if (learn.timeoutMs() > 0) {
-            out.attribute(6, number(learn.timeoutMs()));
+        out.attribute(3, number(dynamicSet.kind().number()));
+        if (dynamicSet.timeoutMs() > 0) {
+            out.attribute(6, number(dynamicSet.timeoutMs()));
         }
-        out.attribute(1, learn.set());
-        setId(2, learn.set());
+        out.attribute(1, dynamicSet.set());
+        setId(2, dynamicSet.set());
     }
 
     private void setId(int attribute, String set) {
@@ -179,7 +179,7 @@ final class ExpressionCodec {
         out.attribute(7, number(0));
     }
 
-    private void nat(Expression.ChangeDestination nat) {
+    private void nat(Expression.DestinationNat nat) {
         out.attribute(1, number(DESTINATION_NAT));
         out.attribute(2, number(nat.family().number()));
         out.attribute(3, number(nat.address().number()));
@@ -189,20 +189,20 @@ final class ExpressionCodec {
         }
     }
 
-    void value(int attribute, byte[] octets) {
-        int begun = out.begin(attribute | NetlinkMessage.NESTED);
-        out.attribute(DATA_VALUE, octets).end(begun);
+    void value(int attribute, byte[] bytes) {
+        int startOffset = out.beginNested(attribute | NetlinkMessage.NESTED);
+        out.attribute(DATA_VALUE, bytes).endNested(startOffset);
     }
 
     void verdict(int attribute, Verdict verdict) {
-        int begun = out.begin(attribute | NetlinkMessage.NESTED);
-        int inner = out.begin(DATA_VERDICT | NetlinkMessage.NESTED);
+        int startOffset = out.beginNested(attribute | NetlinkMessage.NESTED);
+        int inner = out.beginNested(DATA_VERDICT | NetlinkMessage.NESTED);
         out.attribute(VERDICT_CODE, number(verdict.code()));
         switch (verdict) {
             case Verdict.Jump(String chain) -> out.attribute(VERDICT_CHAIN, chain);
             case Verdict.Goto(String chain) -> out.attribute(VERDICT_CHAIN, chain);
             case Verdict.Drop _, Verdict.Accept _, Verdict.Return _ -> {}
         }
-        out.end(inner).end(begun);
+        out.endNested(inner).endNested(startOffset);
     }
 }

@@ -9,14 +9,14 @@ public record Hook(Type type, Point point, int priority, boolean accept) {
         NAT("nat"),
         ROUTE("route");
 
-        private final String word;
+        private final String keyword;
 
-        Type(String word) {
-            this.word = word;
+        Type(String keyword) {
+            this.keyword = keyword;
         }
 
-        String word() {
-            return word;
+        String keyword() {
+            return keyword;
         }
     }
 

@@ -40,9 +40,9 @@ public final class NfTables implements Closeable {
             socket.option(SOL_SOCKET, SO_SNDBUFFORCE, BUFFER_BYTES);
             socket.option(SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_BYTES);
             return new NfTables(socket);
-        } catch (SystemCallException refused) {
+        } catch (SystemCallException e) {
             socket.close();
-            throw refused;
+            throw e;
         }
     }
 
@@ -54,23 +54,23 @@ public final class NfTables implements Closeable {
         int first = sequence + 1;
         sequence = first + batch.count() + 1;
         socket.send(batch.encode(first), SocketAddresses.netlink(0));
-        SystemCallException refusal = null;
+        SystemCallException firstError = null;
         // The kernel queued its replies before send returned. It replies only to messages that
         // failed.
         for (Optional<Datagram> next = socket.receive();
                 next.isPresent();
                 next = socket.receive()) {
             for (NetlinkReply reply : NetlinkReply.parse(next.get().bytes())) {
-                if (reply.type() == ERROR && reply.body().intAt(0) != 0 && refusal == null) {
-                    refusal =
+                if (reply.type() == ERROR && reply.body().intAt(0) != 0 && firstError == null) {
+                    firstError =
                             new SystemCallException(
                                     "nftables: " + batch.describe(reply, first),
                                     -reply.body().intAt(0));
                 }
             }
         }
-        if (refusal != null) {
-            throw refusal;
+        if (firstError != null) {
+            throw firstError;
         }
     }
 

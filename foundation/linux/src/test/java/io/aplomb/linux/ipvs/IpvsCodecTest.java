@@ -56,44 +56,44 @@ class IpvsCodecTest {
             new IpvsDestination(address("192.168.0.1"), 443, Forwarding.DIRECT_ROUTE, 3, 100, 10);
 
     @Test
-    void question_forTheFamily() {
-        same("resolve", GenericFamily.question("IPVS"));
+    void familyRequest_matchesKeepalived() {
+        assertSameBytes("resolve", GenericFamily.request("IPVS"));
     }
 
     @Test
-    void flush_ofEverything() {
-        same("flush", CODEC.command(IpvsCodec.FLUSH, IpvsCodec.ACKNOWLEDGE));
+    void flush_matchesKeepalived() {
+        assertSameBytes("flush", CODEC.command(IpvsCodec.FLUSH, IpvsCodec.ACKNOWLEDGE));
     }
 
     @Test
-    void services_ofEveryKind() {
-        same("add 10.0.0.1", service(IpvsCodec.NEW_SERVICE, PERSISTENT));
-        same("add 10.0.0.2", service(IpvsCodec.NEW_SERVICE, HASHED));
-        same("add mark 7", service(IpvsCodec.NEW_SERVICE, MARKED));
-        same("add 2001:db8::1", service(IpvsCodec.NEW_SERVICE, V6));
-        same("remove 10.0.0.1", service(IpvsCodec.DELETE_SERVICE, PERSISTENT));
+    void services_allKinds_matchKeepalived() {
+        assertSameBytes("add 10.0.0.1", service(IpvsCodec.NEW_SERVICE, PERSISTENT));
+        assertSameBytes("add 10.0.0.2", service(IpvsCodec.NEW_SERVICE, HASHED));
+        assertSameBytes("add mark 7", service(IpvsCodec.NEW_SERVICE, MARKED));
+        assertSameBytes("add 2001:db8::1", service(IpvsCodec.NEW_SERVICE, V6));
+        assertSameBytes("remove 10.0.0.1", service(IpvsCodec.DELETE_SERVICE, PERSISTENT));
     }
 
     @Test
-    void destinations_ofEveryKind() {
-        same("add 192.168.0.1", CODEC.destination(IpvsCodec.NEW_DESTINATION, PLAIN, LIMITED));
-        same("remove 192.168.0.1", CODEC.destination(IpvsCodec.DELETE_DESTINATION, PLAIN, LIMITED));
-        same(
+    void destinations_allKinds_matchKeepalived() {
+        assertSameBytes("add 192.168.0.1", CODEC.destination(IpvsCodec.NEW_DESTINATION, PLAIN, LIMITED));
+        assertSameBytes("remove 192.168.0.1", CODEC.destination(IpvsCodec.DELETE_DESTINATION, PLAIN, LIMITED));
+        assertSameBytes(
                 "192.168.0.2 to weight 0",
                 CODEC.destination(
                         IpvsCodec.SET_DESTINATION,
                         PLAIN,
                         new IpvsDestination(
                                 address("192.168.0.2"), 443, Forwarding.DIRECT_ROUTE, 0, 0, 0)));
-        same(
+        assertSameBytes(
                 "add 192.168.0.3 by tunnel",
                 CODEC.destination(IpvsCodec.NEW_DESTINATION, HASHED, tunnelled(80)));
-        same(
+        assertSameBytes(
                 "add 192.168.0.3 by tunnel to mark 7",
                 CODEC.destination(IpvsCodec.NEW_DESTINATION, MARKED, tunnelled(0)));
         IpvsService withoutPersistence =
                 new IpvsService(V6.key(), "rr", IpvsService.ONE_PACKET, 0, 128);
-        same(
+        assertSameBytes(
                 "add 2001:db8::5",
                 CODEC.destination(
                         IpvsCodec.NEW_DESTINATION,
@@ -102,7 +102,7 @@ class IpvsCodecTest {
     }
 
     @Test
-    void read_whatWasWritten_isTheSame() {
+    void decode_encodedMessage_roundTrips() {
         for (IpvsService service : new IpvsService[] {PERSISTENT, PLAIN, HASHED, MARKED, V6}) {
             assertThat(IpvsCodec.readService(read(service(IpvsCodec.NEW_SERVICE, service))))
                     .contains(service);
@@ -127,7 +127,7 @@ class IpvsCodecTest {
         return new IpvsDestination(address("192.168.0.3"), port, Forwarding.TUNNEL, 1, 0, 0);
     }
 
-    private static void same(String name, NetlinkMessage ours) {
+    private static void assertSameBytes(String name, NetlinkMessage ours) {
         assertThat(HexFormat.of().formatHex(ours.encode(0)))
                 .as(name)
                 .isEqualTo(Objects.requireNonNull(KEEPALIVED.get(name)));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class IpvsTest {
 
     @Test
-    void open_saysWhetherTheKernelHasIt() throws Exception {
+    void open_detectsKernelSupport() throws Exception {
         try (Ipvs ipvs = Ipvs.open().orElse(null)) {
             // A kernel with IPVS exposes its table.
             assertThat(ipvs != null).isEqualTo(Files.exists(Path.of("/proc/net/ip_vs")));

@@ -55,7 +55,7 @@ class AddressCodecTest {
     }
 
     @Test
-    void flags_areOneNumber_andIpv6IsNeverTested() {
+    void flags_areCombined_andIpv6SkipsDad() {
         AddressOptions options =
                 AddressOptions.GLOBAL
                         .withPreferred(20)
@@ -77,7 +77,7 @@ class AddressCodecTest {
     }
 
     @Test
-    void preferredLifetime_isThatOfIpv6_andNeverLongerThanTheOther() {
+    void preferredLifetime_ipv6Only_isCappedByValidLifetime() {
         AddressOptions deprecated = AddressOptions.GLOBAL.withPreferred(0);
         assertThat(set("fd02::1/128", deprecated, 5))
                 .endsWith("1400060000000000050000000000000000000000");
@@ -89,7 +89,7 @@ class AddressCodecTest {
     }
 
     @Test
-    void removal_namesTheLocalEnd() {
+    void remove_encodesLocalAddress() {
         assertThat(HexFormat.of().formatHex(AddressCodec.remove(address("10.1.4.1/32")).encode(0)))
                 .isEqualTo("20000000150005000000000000000000" + "0220000003000000080002000a010401");
     }

@@ -18,7 +18,7 @@ class FlowCodecTest {
             "340001801400018008000100c0a8010b08000200c0a80163"
                     + "1c00028005000100110000000600020015b30000060003001b9e0000";
 
-    private static final Body TOLD =
+    private static final Body CAPTURED =
             body(
                     "02000000"
                             + ORIGINAL
@@ -34,8 +34,8 @@ class FlowCodecTest {
     }
 
     @Test
-    void flow_isWhatWasAddressed_andWhoAnswers() {
-        assertThat(FlowCodec.flow(TOLD))
+    void flow_hasOriginalDestinationAndReplySource() {
+        assertThat(FlowCodec.flow(CAPTURED))
                 .hasValue(new Flow(17, ip("192.168.1.99"), 7070, ip("192.168.1.12"), 7071));
     }
 
@@ -49,8 +49,8 @@ class FlowCodecTest {
     }
 
     @Test
-    void delete_namesThatOne_byItsIdToo() {
-        assertThat(HexFormat.of().formatHex(FlowCodec.delete(false, TOLD).encode(1)))
+    void delete_includesTupleAndId() {
+        assertThat(HexFormat.of().formatHex(FlowCodec.delete(false, CAPTURED).encode(1)))
                 .isEqualTo(
                         "50000000"
                                 + "02010500"
@@ -62,7 +62,7 @@ class FlowCodecTest {
     }
 
     @Test
-    void dump_isThatOfAFamily() {
+    void dump_selectsFamily() {
         assertThat(HexFormat.of().formatHex(FlowCodec.dump(true).encode(1)))
                 .isEqualTo("14000000" + "01010103" + "01000000" + "00000000" + "0a000000");
     }

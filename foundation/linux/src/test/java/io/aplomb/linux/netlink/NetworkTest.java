@@ -8,7 +8,7 @@ import io.aplomb.base.net.HostAddress;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +26,14 @@ class NetworkTest {
 
     @BeforeEach
     void tools() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
     }
 
     @Test
     void address_setAndRemoved_isSeenByTheKernelAndByListeners() throws Exception {
         List<NetworkEvent> seen =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             ip("link add port type veth peer name other");
                             ip("link set port up");
@@ -64,7 +64,7 @@ class NetworkTest {
     @Test
     void address_withALifetime_isRemovedByTheKernel() throws Exception {
         List<NetworkEvent> seen =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             ip("link add port type veth peer name other");
                             ip("link set port up");
@@ -92,7 +92,7 @@ class NetworkTest {
     @Test
     void link_thatGoesDown_isReported() throws Exception {
         List<NetworkEvent> seen =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             ip("link add port type veth peer name other");
                             ip("link set other up");
@@ -109,10 +109,10 @@ class NetworkTest {
     }
 
     @Test
-    void address_onNoInterface_isRefusedByName() {
+    void address_onMissingInterface_failsWithErrnoName() {
         assertThatThrownBy(
                         () ->
-                                inNetworkOfItsOwn(
+                                inNewNamespace(
                                         () -> {
                                             try (Network network = Network.open()) {
                                                 network.setAddress(
@@ -137,14 +137,14 @@ class NetworkTest {
         return Objects.requireNonNull(HostAddress.parse(text));
     }
 
-    private static void ip(String words) throws Exception {
+    private static void ip(String arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of("ip"));
-        command.addAll(List.of(words.split(" ")));
+        command.addAll(List.of(arguments.split(" ")));
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
     }
 
     /** Runs the work in a new network namespace, which is destroyed when its thread exits. */
-    private static <T> T inNetworkOfItsOwn(Callable<T> work) throws Exception {
+    private static <T> T inNewNamespace(Callable<T> work) throws Exception {
         FutureTask<T> task =
                 new FutureTask<>(
                         () -> {

@@ -8,7 +8,7 @@ import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.NetlinkReply.Body;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class ProcessEventsTest {
     void reports_ofOtherKinds_areRead() {
         assertThat(ProcessEvents.event(report(0x2))).contains(new ProcessEvent.Changed(4711));
         assertThat(ProcessEvents.event(report(0x200))).contains(new ProcessEvent.Changed(4711));
-        assertThat(ProcessEvents.event(report(0x8000_0000))).contains(new ProcessEvent.Ended(4711));
+        assertThat(ProcessEvents.event(report(0x8000_0000))).contains(new ProcessEvent.Exited(4711));
         assertThat(ProcessEvents.event(report(0x4))).as("another user").isEmpty();
         assertThat(ProcessEvents.event(new Body(new byte[30]))).as("cut short").isEmpty();
     }
@@ -70,16 +70,16 @@ class ProcessEventsTest {
     }
 
     @Test
-    void process_thatBeginsAndEnds_isReported() throws Exception {
-        RequiredRights.root();
+    void process_startAndExit_areReported() throws Exception {
+        RequiredPrivileges.root();
         try (ProcessEvents events = openOrSkip();
                 Poller poller = Poller.open()) {
             Process process = new ProcessBuilder("sleep", "300").start();
             int pid = (int) process.pid();
             assertThat(until(new ProcessEvent.Changed(pid), events, poller))
-                    .doesNotContain(new ProcessEvent.Ended(pid));
+                    .doesNotContain(new ProcessEvent.Exited(pid));
             process.destroyForcibly();
-            assertThat(until(new ProcessEvent.Ended(pid), events, poller)).isNotEmpty();
+            assertThat(until(new ProcessEvent.Exited(pid), events, poller)).isNotEmpty();
         }
     }
 
@@ -103,7 +103,7 @@ class ProcessEventsTest {
 
     @Test
     void open_inAnotherNetwork_isRefused() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         FutureTask<ProcessEvents> task =
                 new FutureTask<>(
                         () -> {

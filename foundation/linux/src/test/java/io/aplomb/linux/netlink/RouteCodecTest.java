@@ -20,7 +20,7 @@ class RouteCodecTest {
 
     private static final int KEEPALIVED = 18;
     private static final int DEVICE = 3;
-    private static final int WORLD = 0;
+    private static final int GLOBAL_SCOPE = 0;
     private static final int CREATE = 0x404;
     private static final int APPEND = 0xc04;
 
@@ -31,7 +31,7 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_byAGateway_isTheSame() {
+    void route_viaGateway_matchesKeepalived() {
         assertThat(message(CREATE, route("10.2.0.0/16", hop("10.0.0.7", 0))))
                 .isEqualTo(
                         "2c000000180005040000000000000000"
@@ -41,7 +41,7 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_onALink_isTheSame() {
+    void route_directlyConnected_matchesKeepalived() {
         Route route = route("10.8.0.0/16", hop(null, DEVICE));
         assertThat(message(APPEND, route))
                 .isEqualTo(
@@ -54,9 +54,9 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_withSource_isTheSame() {
+    void route_withSource_matchesKeepalived() {
         Route plain = route("10.6.0.0/16", hop("10.0.0.7", DEVICE));
-        Route route = new Route(plain.key(), WORLD, ip("10.0.0.1"), 0, plain.hops());
+        Route route = new Route(plain.key(), GLOBAL_SCOPE, ip("10.0.0.1"), 0, plain.hops());
         assertThat(message(CREATE, route))
                 .isEqualTo(
                         "3c000000180005040000000000000000"
@@ -68,9 +68,9 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_withMetricMtuAndTable_isTheSame() {
+    void route_withMetricMtuAndTable_matchesKeepalived() {
         RouteKey key = new RouteKey(1, network("0.0.0.0/0"), 100, 0, 5, KEEPALIVED);
-        Route route = new Route(key, WORLD, null, 1400, List.of(hop("10.0.0.7", DEVICE)));
+        Route route = new Route(key, GLOBAL_SCOPE, null, 1400, List.of(hop("10.0.0.7", DEVICE)));
         assertThat(message(CREATE, route))
                 .isEqualTo(
                         "48000000180005040000000000000000"
@@ -83,7 +83,7 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_byAGatewayThatIsANeighbourAllTheSame_isTheSame() {
+    void route_withOnLinkGateway_matchesKeepalived() {
         Route.Hop hop = new Route.Hop(ip("10.99.0.77"), DEVICE, 1, true);
         assertThat(message(CREATE, route("10.9.0.0/16", hop)))
                 .isEqualTo(
@@ -95,7 +95,7 @@ class RouteCodecTest {
     }
 
     @Test
-    void route_ofSeveralHops_isTheSame() {
+    void route_multipath_matchesKeepalived() {
         Route route =
                 route(
                         "10.5.0.0/16",
@@ -121,15 +121,15 @@ class RouteCodecTest {
     }
 
     @Test
-    void routes_thatDiscard_areTheSame() {
+    void routes_thatDiscard_matchKeepalived() {
         RouteKey blackhole = new RouteKey(6, network("10.12.0.0/16"), 254, 0, 0, KEEPALIVED);
-        assertThat(message(CREATE, new Route(blackhole, WORLD, null, 0, List.of())))
+        assertThat(message(CREATE, new Route(blackhole, GLOBAL_SCOPE, null, 0, List.of())))
                 .isEqualTo(
                         "24000000180005040000000000000000"
                                 + "02100000fe12000600000000"
                                 + "080001000a0c0000");
         RouteKey unreachable = new RouteKey(7, network("2001:db8:5::/48"), 254, 0, 0, KEEPALIVED);
-        assertThat(message(CREATE, new Route(unreachable, WORLD, null, 0, List.of())))
+        assertThat(message(CREATE, new Route(unreachable, GLOBAL_SCOPE, null, 0, List.of())))
                 .isEqualTo(
                         "30000000180005040000000000000000"
                                 + "0a300000fe12000700000000"
@@ -137,9 +137,9 @@ class RouteCodecTest {
     }
 
     @Test
-    void table_thatNeedsMoreThanAnOctet_isAnAttribute() {
+    void table_above255_isEncodedAsAttribute() {
         RouteKey key = new RouteKey(1, network("10.1.0.0/16"), 70_000, 16, 0, KEEPALIVED);
-        Route route = new Route(key, WORLD, null, 0, List.of(hop(null, DEVICE)));
+        Route route = new Route(key, GLOBAL_SCOPE, null, 0, List.of(hop(null, DEVICE)));
         assertThat(message(CREATE, route))
                 .contains("02100010fc12000100000000")
                 .endsWith("08000f0070110100");
@@ -154,13 +154,13 @@ class RouteCodecTest {
     }
 
     private static Optional<RouteKey> read(RouteKey key) {
-        byte[] octets =
+        byte[] bytes =
                 HexFormat.of().parseHex(message(CREATE, new Route(key, 0, null, 0, List.of())));
-        return RouteCodec.key(NetlinkReply.parse(octets).getFirst().body());
+        return RouteCodec.key(NetlinkReply.parse(bytes).getFirst().body());
     }
 
     @Test
-    void key_ofAnotherFamilyOrCutShort_isNone() {
+    void key_otherFamilyOrTruncated_isEmpty() {
         assertThat(RouteCodec.key(new Body(new byte[] {7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0})))
                 .isEmpty();
         assertThat(RouteCodec.key(new Body(new byte[5]))).isEmpty();
@@ -181,7 +181,7 @@ class RouteCodecTest {
 
     private static Route route(String destination, Route.Hop... hops) {
         RouteKey key = new RouteKey(1, network(destination), 254, 0, 0, KEEPALIVED);
-        return new Route(key, WORLD, null, 0, List.of(hops));
+        return new Route(key, GLOBAL_SCOPE, null, 0, List.of(hops));
     }
 
     private static Route.Hop hop(@Nullable String gateway, int linkIndex) {

@@ -16,7 +16,7 @@ class BatchTest {
 
     @Test
     void encode_theTableOfBalancerNft_isWhatNftSends() throws Exception {
-        List<String> ours = messages(Balancer.batch().encode(0));
+        List<String> ours = messages(BalancerFixture.batch().encode(0));
         List<String> nfts = captured();
         for (int i = 0; i < nfts.size(); i++) {
             assertThat(ours.get(i)).as("message %d", i).isEqualTo(nfts.get(i));
@@ -28,10 +28,10 @@ class BatchTest {
     void addElements_moreThanAMessageCarries_areSentInSeveral() {
         List<SetElement> many = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            many.add(new SetElement.Member(Balancer.order(i)));
+            many.add(new SetElement.Member(BalancerFixture.hostOrder(i)));
         }
-        byte[] octets = new Batch().addElements(Family.IP, "probe", "numbers", many).encode(7);
-        List<NetlinkReply> sent = NetlinkReply.parse(octets);
+        byte[] bytes = new Batch().addElements(Family.IP, "probe", "numbers", many).encode(7);
+        List<NetlinkReply> sent = NetlinkReply.parse(bytes);
         assertThat(sent).hasSize(5);
         int elements = 0;
         for (NetlinkReply message : sent.subList(1, 4)) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.SystemCallException;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,17 +23,17 @@ class NfTablesTest {
 
     @BeforeEach
     void tools() {
-        RequiredRights.root();
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("nft");
     }
 
     @Test
     void apply_theBalancer_isReadBackByNft() throws Exception {
         String listed =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             try (NfTables tables = NfTables.open()) {
-                                tables.apply(Balancer.batch());
+                                tables.apply(BalancerFixture.batch());
                             }
                             return nft("list", "table", "ip", "probe");
                         });
@@ -52,7 +52,7 @@ class NfTablesTest {
     @Test
     void apply_aChangeThatIsRefused_leavesAllAsItWas() throws Exception {
         String listed =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             try (NfTables tables = NfTables.open()) {
                                 Batch wrong =
@@ -77,10 +77,10 @@ class NfTablesTest {
     @Test
     void clearTable_overOneOfAPredecessor_leavesOnlyTheNew() throws Exception {
         String listed =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             try (NfTables tables = NfTables.open()) {
-                                tables.apply(Balancer.batch());
+                                tables.apply(BalancerFixture.batch());
                                 tables.apply(
                                         new Batch()
                                                 .clearTable(Family.IP, "probe")
@@ -95,10 +95,10 @@ class NfTablesTest {
     void apply_tenThousandElements_areAllThere() throws Exception {
         List<SetElement> many = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
-            many.add(new SetElement.Member(Balancer.order(i)));
+            many.add(new SetElement.Member(BalancerFixture.hostOrder(i)));
         }
         String listed =
-                inNetworkOfItsOwn(
+                inNewNamespace(
                         () -> {
                             try (NfTables tables = NfTables.open()) {
                                 tables.apply(
@@ -119,13 +119,13 @@ class NfTablesTest {
         List<String> command = new ArrayList<>(List.of("nft"));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        return said;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 
     /** Runs the work in a new network namespace, which is destroyed when its thread exits. */
-    private static <T> T inNetworkOfItsOwn(Callable<T> work) throws Exception {
+    private static <T> T inNewNamespace(Callable<T> work) throws Exception {
         FutureTask<T> task =
                 new FutureTask<>(
                         () -> {

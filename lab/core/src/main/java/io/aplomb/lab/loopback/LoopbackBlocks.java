@@ -25,7 +25,7 @@ public final class LoopbackBlocks implements Closeable {
     private static final int LAST_ADDRESS = 0x7F00_FFFE;
     private static final int HIGHEST_PRIVILEGED_PORT = 1023;
 
-    private final List<ServerSocket> holds = new ArrayList<>();
+    private final List<ServerSocket> reservations = new ArrayList<>();
     private final LoopbackMap map;
 
     private LoopbackBlocks(Collection<IpNetwork> networks) throws IOException {
@@ -58,7 +58,7 @@ public final class LoopbackBlocks implements Closeable {
     private int reserve() throws IOException {
         for (int block = FIRST; block <= LAST; block++) {
             try {
-                holds.add(new ServerSocket(PORT, 1, last(block)));
+                reservations.add(new ServerSocket(PORT, 1, last(block)));
                 return block;
             } catch (IOException taken) {
                 // Another lab holds this block.
@@ -70,7 +70,7 @@ public final class LoopbackBlocks implements Closeable {
     /** Returns the lowest port that this user may bind, probed on one of this lab's addresses. */
     private int lowestPort() {
         try (ServerSocket _ =
-                new ServerSocket(HIGHEST_PRIVILEGED_PORT, 1, holds.getFirst().getInetAddress())) {
+                new ServerSocket(HIGHEST_PRIVILEGED_PORT, 1, reservations.getFirst().getInetAddress())) {
             return 1;
         } catch (IOException refused) {
             return HIGHEST_PRIVILEGED_PORT + 1;
@@ -83,8 +83,8 @@ public final class LoopbackBlocks implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (ServerSocket hold : holds) {
-            hold.close();
+        for (ServerSocket reservation : reservations) {
+            reservation.close();
         }
     }
 }

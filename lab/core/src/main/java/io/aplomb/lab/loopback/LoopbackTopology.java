@@ -17,28 +17,28 @@ import java.util.Set;
 
 /** Adapts a topology to a lab whose machines have no networks of their own. Has no side effects. */
 public final class LoopbackTopology {
-    private final Topology written;
+    private final Topology original;
     private final LoopbackMap map;
 
-    public LoopbackTopology(Topology written, LoopbackMap map) {
-        this.written = written;
+    public LoopbackTopology(Topology original, LoopbackMap map) {
+        this.original = original;
         this.map = map;
     }
 
     /** Returns the topology with loopback addresses and without the unsupported services. @param reason a message explaining why there are no networks */
     public Topology adapted(String reason) {
         Map<String, IpAddress> hosts = new LinkedHashMap<>();
-        written.hosts().forEach((name, address) -> hosts.put(name, map.address(address)));
+        original.hosts().forEach((name, address) -> hosts.put(name, map.address(address)));
         List<LeftOut> leftOut = new ArrayList<>();
         leftOut.add(new LeftOut("networks, and therefore delays and cuts between two machines", reason));
         leftOut.addAll(servicesLeftOut());
-        leftOut.addAll(written.leftOut());
+        leftOut.addAll(original.leftOut());
         return new Topology(
-                written.name(),
-                written.about(),
-                written.domain(),
-                written.networks(),
-                written.machines().stream().map(this::adapted).toList(),
+                original.name(),
+                original.about(),
+                original.domain(),
+                original.networks(),
+                original.machines().stream().map(this::adapted).toList(),
                 hosts,
                 leftOut);
     }
@@ -78,7 +78,7 @@ public final class LoopbackTopology {
 
     private List<LeftOut> servicesLeftOut() {
         Map<String, List<String>> machines = new LinkedHashMap<>();
-        for (MachinePlan machine : written.machines()) {
+        for (MachinePlan machine : original.machines()) {
             for (ServicePlan service : machine.services()) {
                 if (service.runs() == Runs.ON_NETWORKS) {
                     machines.computeIfAbsent(service.name(), _ -> new ArrayList<>())
@@ -104,9 +104,9 @@ public final class LoopbackTopology {
     public List<Shared> shared() {
         Map<IpAddress, Map<String, IpAddress>> candidates = new LinkedHashMap<>();
         Map<IpAddress, Set<Integer>> ports = new LinkedHashMap<>();
-        for (MachinePlan machine : written.machines()) {
+        for (MachinePlan machine : original.machines()) {
             for (ServicePlan service : machine.services()) {
-                service.ready().ifPresent(ready -> notePort(ready, ports));
+                service.ready().ifPresent(ready -> addPort(ready, ports));
                 if (service.runs() == Runs.ON_NETWORKS && !machine.addresses().isEmpty()) {
                     service.ready()
                             .flatMap(Endpoint::address)
@@ -118,7 +118,7 @@ public final class LoopbackTopology {
                                                     .put(machine.name(), first(machine)));
                 }
             }
-            machine.published().forEach(published -> notePort(published.target(), ports));
+            machine.published().forEach(published -> addPort(published.target(), ports));
         }
         return candidates.entrySet().stream()
                 .map(
@@ -134,7 +134,7 @@ public final class LoopbackTopology {
         return map.address(machine.addresses().values().iterator().next());
     }
 
-    private void notePort(Endpoint endpoint, Map<IpAddress, Set<Integer>> ports) {
+    private void addPort(Endpoint endpoint, Map<IpAddress, Set<Integer>> ports) {
         endpoint.address()
                 .ifPresent(
                         address ->

@@ -80,7 +80,7 @@ public final class SharedAddress implements Closeable {
         try (client) {
             for (var machine : candidates()) {
                 try (Socket server = connect(machine.getValue(), port)) {
-                    Relay.carry(client, server);
+                    Relay.relay(client, server);
                     return;
                 } catch (IOException refused) {
                     // Try the next candidate.

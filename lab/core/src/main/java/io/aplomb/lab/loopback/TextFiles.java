@@ -16,8 +16,8 @@ public final class TextFiles {
     private TextFiles() {}
 
     /** Rewrites a file, or all files below a directory. Binary files are left unchanged. */
-    public static void rewrite(Path place, UnaryOperator<String> change) throws IOException {
-        try (Stream<Path> all = Files.walk(place)) {
+    public static void rewrite(Path path, UnaryOperator<String> change) throws IOException {
+        try (Stream<Path> all = Files.walk(path)) {
             for (Path file : (Iterable<Path>) all::iterator) {
                 if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                         && Files.size(file) <= LARGEST_BYTES) {

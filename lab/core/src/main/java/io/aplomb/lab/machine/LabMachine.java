@@ -1,7 +1,7 @@
 package io.aplomb.lab.machine;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.lab.loopback.MachineText;
+import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.lab.net.Cables;
 import io.aplomb.linux.netlink.Network;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** A simulated machine that can boot, run programs and lose power; its directory persists across boots. It has its own network, mount, PID and UTS namespaces or, where those are denied, loopback addresses and a marker on its processes. Thread-safe. */
 public final class LabMachine {
     /** Generous even for a busy host; only failures take this long. */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String STANDARD_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -36,33 +36,33 @@ public final class LabMachine {
 
     private final String name;
     private final int number;
-    private final Path folder;
+    private final Path directory;
     private final List<String> addresses;
-    private final Housing housing;
+    private final Sandbox sandbox;
     private final Map<String, String> environment = new ConcurrentHashMap<>();
 
     /** The live processes that entered the machine to start a program. */
-    private final List<Process> entries = new CopyOnWriteArrayList<>();
+    private final List<Process> launchers = new CopyOnWriteArrayList<>();
 
     private final AtomicInteger runs = new AtomicInteger();
-    private final Services services = new Services(this);
+    private final LabServices services = new LabServices(this);
     private volatile long init;
     private volatile boolean frozen;
 
-    /** Creates a powered-off machine. @param number unique among the machines on these cables @param folder its disk: written files go to {@code root}, with logs beside it @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param addresses one per network, with prefix length; an empty string if it is not on that network */
+    /** Creates a powered-off machine. @param number unique among the machines on these cables @param directory its disk: written files go to {@code root}, with logs beside it @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param addresses one per network, with prefix length; an empty string if it is not on that network */
     public LabMachine(
             String name,
             int number,
-            Path folder,
+            Path directory,
             List<Path> layers,
             Cables cables,
             List<String> addresses) {
         this(
                 name,
                 number,
-                folder,
+                directory,
                 addresses,
-                new NamespaceHousing(name, number, folder, layers, cables, addresses));
+                new NamespaceSandbox(name, number, directory, layers, cables, addresses));
         setVariable("PATH", path(STANDARD_PATH));
         setVariable(LABS, OWN_LABS);
         // Do not inherit the runtime directory of the user who runs the lab.
@@ -70,12 +70,12 @@ public final class LabMachine {
     }
 
     private LabMachine(
-            String name, int number, Path folder, List<String> addresses, Housing housing) {
+            String name, int number, Path directory, List<String> addresses, Sandbox sandbox) {
         this.name = name;
         this.number = number;
-        this.folder = folder;
+        this.directory = directory;
         this.addresses = List.copyOf(addresses);
-        this.housing = housing;
+        this.sandbox = sandbox;
         setVariable(JAVA_OPTIONS, javaOptions());
     }
 
@@ -86,12 +86,12 @@ public final class LabMachine {
 
     /** Creates a powered-off machine that uses loopback addresses. @param text rewrites its files and commands @param addresses as for the constructor, but loopback addresses */
     public static LabMachine onLoopback(
-            String name, int number, Path folder, MachineText text, List<String> addresses) {
+            String name, int number, Path directory, LoopbackRewriter text, List<String> addresses) {
         String address = addresses.stream().filter(each -> !each.isEmpty()).findFirst().orElse("/");
-        Housing housing =
-                new LoopbackHousing(name, folder, text, address.substring(0, address.indexOf('/')));
-        LabMachine machine = new LabMachine(name, number, folder, addresses, housing);
-        Path root = folder.resolve("root");
+        Sandbox sandbox =
+                new LoopbackSandbox(name, directory, text, address.substring(0, address.indexOf('/')));
+        LabMachine machine = new LabMachine(name, number, directory, addresses, sandbox);
+        Path root = directory.resolve("root");
         machine.setVariable("PATH", path(root + "/usr/local/bin:" + STANDARD_PATH));
         machine.setVariable(LABS, root + OWN_LABS);
         machine.setVariable("APLOMB_NODE", name);
@@ -135,8 +135,8 @@ public final class LabMachine {
     }
 
     /** Returns the directory that holds its disk and persists across boots. */
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /** Sets an environment variable for all programs started from now on. */
@@ -160,37 +160,37 @@ public final class LabMachine {
 
     /** Boots the machine and returns once its addresses are configured and its services started. @throws IOException with the boot output, if booting fails */
     public synchronized void boot() throws IOException {
-        Files.createDirectories(folder);
-        init = housing.open();
+        Files.createDirectories(directory);
+        init = sandbox.open();
         services.startAll();
     }
 
     /** Returns the services that the machine starts at boot. */
-    public Services services() {
+    public LabServices services() {
         return services;
     }
 
     /** Simulates a power failure: nothing more is sent, and all processes are killed. */
     public synchronized void powerOff() throws IOException {
-        housing.unplug();
-        end();
+        sandbox.unplug();
+        terminate();
     }
 
     /** Kills all processes and waits until they have exited. */
-    public synchronized void end() throws IOException {
+    public synchronized void terminate() throws IOException {
         init = 0;
         frozen = false;
-        housing.close();
-        for (Process entry : entries) {
+        sandbox.close();
+        for (Process launcher : launchers) {
             // It may have been suspended along with its child and would never exit.
-            entry.destroyForcibly();
-            awaitEnd(name, entry);
+            launcher.destroyForcibly();
+            awaitExit(name, launcher);
         }
-        entries.clear();
+        launchers.clear();
     }
 
-    static void awaitEnd(String name, Process process) throws IOException {
-        if (!LabProcess.ends(process, LIMIT)) {
+    static void awaitExit(String name, Process process) throws IOException {
+        if (!LabProcess.waitFor(process, TIMEOUT)) {
             throw new IOException(name + " does not exit");
         }
     }
@@ -200,7 +200,7 @@ public final class LabMachine {
         if (!isOn()) {
             throw new IOException(name + " is off");
         }
-        return housing.call(work);
+        return sandbox.call(work);
     }
 
     /** Sends a signal to all processes except init. SIGSTOP freezes the machine. */
@@ -210,75 +210,75 @@ public final class LabMachine {
         signal.send(processes().reversed());
         if (signal == Signal.CONT) {
             // nsenter stops itself when its child is stopped.
-            signal.send(entries.stream().filter(Process::isAlive).map(Process::pid).toList());
+            signal.send(launchers.stream().filter(Process::isAlive).map(Process::pid).toList());
         }
     }
 
     /** Returns the host PIDs of all processes except init, oldest first. */
     public List<Long> processes() throws IOException {
-        return housing.processes();
+        return sandbox.processes();
     }
 
     /** Runs a program to completion. */
-    public Outcome run(String... words) throws IOException {
-        return run(List.of(words));
+    public ProgramResult run(String... arguments) throws IOException {
+        return run(List.of(arguments));
     }
 
     /** Runs a program to completion, killing it after two minutes. */
-    public Outcome run(List<String> words) throws IOException {
-        Path output = Files.createTempFile(folder, "run", ".out");
+    public ProgramResult run(List<String> arguments) throws IOException {
+        Path output = Files.createTempFile(directory, "run", ".out");
         try {
-            LabProcess process = start(words, output);
-            if (!process.ends(LIMIT)) {
+            LabProcess process = start(arguments, output);
+            if (!process.waitFor(TIMEOUT)) {
                 process.killAll();
-                return new Outcome(-1, Files.readString(output));
+                return new ProgramResult(-1, Files.readString(output));
             }
-            return new Outcome(process.exitCode().orElse(-1), Files.readString(output));
+            return new ProgramResult(process.exitCode().orElse(-1), Files.readString(output));
         } finally {
             Files.delete(output);
         }
     }
 
     /** Runs a program that must succeed. @return its output @throws IOException with its output, if it fails */
-    public String must(String... words) throws IOException {
-        Outcome outcome = run(words);
+    public String runChecked(String... arguments) throws IOException {
+        ProgramResult outcome = run(arguments);
         if (outcome.exitCode() != 0) {
             throw new IOException(
-                    "%s: %s: %s".formatted(name, String.join(" ", words), outcome.output()));
+                    "%s: %s: %s".formatted(name, String.join(" ", arguments), outcome.output()));
         }
         return outcome.output();
     }
 
     /** Starts a background program that logs to a new file in the machine's directory. */
-    public LabProcess start(String... words) throws IOException {
-        Path program = Objects.requireNonNull(Path.of(words[0]).getFileName());
-        Path log = folder.resolve("%s-%d.log".formatted(program, runs.incrementAndGet()));
-        return start(List.of(words), log);
+    public LabProcess start(String... arguments) throws IOException {
+        Path program = Objects.requireNonNull(Path.of(arguments[0]).getFileName());
+        Path log = directory.resolve("%s-%d.log".formatted(program, runs.incrementAndGet()));
+        return start(List.of(arguments), log);
     }
 
     /** Starts a background program and appends its output to a file. */
-    public LabProcess start(List<String> words, Path log) throws IOException {
+    public LabProcess start(List<String> arguments, Path log) throws IOException {
         if (!isOn()) {
             throw new IOException(name + " is off");
         }
-        List<String> command = new ArrayList<>(entering(List.of()));
+        List<String> command = new ArrayList<>(enterCommand(List.of()));
         // Give it its own session, like a service.
         command.add("setsid");
-        command.addAll(words(words));
-        Process entry =
+        command.addAll(adaptArguments(arguments));
+        Process launcher =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectInput(Path.of("/dev/null").toFile())
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                         .start();
-        entries.removeIf(each -> !each.isAlive());
-        entries.add(entry);
-        return new LabProcess(entry, housing.entersByChild(), log);
+        launchers.removeIf(each -> !each.isAlive());
+        launchers.add(launcher);
+        return new LabProcess(launcher, sandbox.entersByChild(), log);
     }
 
     /** Returns the command prefix that enters the machine, to be followed by a program's adapted arguments. @param options additional nsenter(1) options */
-    public List<String> entering(List<String> options) {
-        List<String> command = new ArrayList<>(housing.entrance(options));
+    public List<String> enterCommand(List<String> options) {
+        List<String> command = new ArrayList<>(sandbox.enterCommand(options));
         if (!command.getFirst().equals("env")) {
             command.add("env");
         }
@@ -287,13 +287,13 @@ public final class LabMachine {
     }
 
     /** Adapts a program's arguments to the machine. */
-    public List<String> words(List<String> words) {
-        return housing.words(words);
+    public List<String> adaptArguments(List<String> arguments) {
+        return sandbox.adaptArguments(arguments);
     }
 
     /** Returns whether a file exists on the machine, including on its private mounts. */
     public boolean hasFile(Path file) {
-        return Files.exists(housing.file(file));
+        return Files.exists(sandbox.file(file));
     }
 
     /** Returns the addresses of all its interfaces, including those that are down. @throws IOException if the machine is off */
@@ -310,6 +310,6 @@ public final class LabMachine {
 
     /** Returns whether an IPv4 address is local to the machine and in use. */
     public boolean holds(String address) throws IOException {
-        return housing.holds(address);
+        return sandbox.holds(address);
     }
 }

@@ -15,20 +15,20 @@ import java.util.concurrent.TimeoutException;
 /** A background program on a machine, together with its descendants. Thread-safe. */
 public final class LabProcess {
     /** Generous even for a busy host; only failures take this long. */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The state letter in /proc/PID/stat; see proc_pid_stat(5). */
     private static final char STOPPED = 'T';
 
     /** The process that entered the machine. */
-    private final Process entry;
+    private final Process launcher;
 
     private final boolean isParent;
     private final Path log;
 
     /** @param isParent whether the program is a child of that process rather than the process itself */
-    LabProcess(Process entry, boolean isParent, Path log) {
-        this.entry = entry;
+    LabProcess(Process launcher, boolean isParent, Path log) {
+        this.launcher = launcher;
         this.isParent = isParent;
         this.log = log;
     }
@@ -44,7 +44,7 @@ public final class LabProcess {
     }
 
     public boolean isAlive() {
-        return entry.isAlive();
+        return launcher.isAlive();
     }
 
     /** Returns whether it is suspended by {@link Signal#STOP}. */
@@ -56,15 +56,15 @@ public final class LabProcess {
 
     /** Returns its exit code, which is 128 or more after a signal; empty while it is running. */
     public Optional<Integer> exitCode() {
-        return entry.isAlive() ? Optional.empty() : Optional.of(entry.exitValue());
+        return launcher.isAlive() ? Optional.empty() : Optional.of(launcher.exitValue());
     }
 
     /** Returns the program's host PID; empty once it has exited. */
     public Optional<Long> pid() {
         if (!isParent) {
-            return entry.isAlive() ? Optional.of(entry.pid()) : Optional.empty();
+            return launcher.isAlive() ? Optional.of(launcher.pid()) : Optional.empty();
         }
-        return entry.children().findFirst().map(ProcessHandle::pid);
+        return launcher.children().findFirst().map(ProcessHandle::pid);
     }
 
     /** Sends a signal to the program only. */
@@ -72,52 +72,52 @@ public final class LabProcess {
         signal.send(pid().stream().toList());
         if (signal == Signal.CONT) {
             // nsenter stops itself when its child is stopped.
-            signal.send(List.of(entry.pid()));
+            signal.send(List.of(launcher.pid()));
         }
     }
 
     /** Sends SIGKILL to the program only and waits until it has exited. */
     public void kill() throws IOException {
         signal(Signal.KILL);
-        awaitEnd(LIMIT);
+        awaitExit(TIMEOUT);
     }
 
     /** Sends SIGKILL to the program's process group and waits until the program has exited. */
     public void killAll() throws IOException {
         // As a session leader, it also leads its own process group.
         Signal.KILL.send(pid().stream().map(pid -> -pid).toList());
-        awaitEnd(LIMIT);
+        awaitExit(TIMEOUT);
     }
 
     /** Sends SIGTERM and waits until it has exited. */
     public void stop() throws IOException {
         signal(Signal.TERM);
-        awaitEnd(LIMIT);
+        awaitExit(TIMEOUT);
     }
 
     /** Sends SIGTERM, then kills it if it has not exited within the timeout. */
-    public void stop(Duration patience) throws IOException {
+    public void stop(Duration timeout) throws IOException {
         signal(Signal.TERM);
-        if (!ends(patience)) {
+        if (!waitFor(timeout)) {
             killAll();
         }
     }
 
-    private void awaitEnd(Duration patience) throws IOException {
-        if (!ends(patience)) {
+    private void awaitExit(Duration timeout) throws IOException {
+        if (!waitFor(timeout)) {
             throw new IOException("%s does not exit".formatted(log.getFileName()));
         }
     }
 
     /** Waits for it to exit. Returns false on timeout. */
-    boolean ends(Duration patience) throws IOException {
-        return ends(entry, patience);
+    boolean waitFor(Duration timeout) throws IOException {
+        return waitFor(launcher, timeout);
     }
 
     /** Waits for a process to exit. Returns false on timeout. */
-    static boolean ends(Process process, Duration patience) throws IOException {
+    static boolean waitFor(Process process, Duration timeout) throws IOException {
         try {
-            var _ = process.onExit().get(patience.toMillis(), MILLISECONDS);
+            var _ = process.onExit().get(timeout.toMillis(), MILLISECONDS);
             return true;
         } catch (TimeoutException late) {
             return false;

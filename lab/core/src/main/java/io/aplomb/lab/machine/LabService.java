@@ -38,7 +38,7 @@ public final class LabService {
 
     /** Returns the file that holds the output of all its runs. */
     public Path logFile() {
-        return machine.folder().resolve(plan.name() + ".log");
+        return machine.directory().resolve(plan.name() + ".log");
     }
 
     /** Returns the current or last process; empty before the first start. */
@@ -62,7 +62,7 @@ public final class LabService {
         }
         LabProcess started = machine.start(List.of("sh", "-c", plan.command()), logFile());
         process = started;
-        if (plan.once() && (!started.ends(READY_LIMIT) || started.exitCode().orElse(-1) != 0)) {
+        if (plan.once() && (!started.waitFor(READY_LIMIT) || started.exitCode().orElse(-1) != 0)) {
             throw failure("failed");
         }
     }
@@ -80,7 +80,7 @@ public final class LabService {
             return;
         }
         long deadlineNs = System.nanoTime() + READY_LIMIT.toNanos();
-        while (!isAlive() || !answers()) {
+        while (!isAlive() || !acceptsConnections()) {
             if (!isAlive()) {
                 throw failure("has ended");
             }
@@ -100,7 +100,7 @@ public final class LabService {
         }
     }
 
-    private boolean answers() throws IOException {
+    private boolean acceptsConnections() throws IOException {
         if (plan.ready().isEmpty()) {
             return true;
         }

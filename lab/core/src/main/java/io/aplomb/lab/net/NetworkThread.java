@@ -10,34 +10,34 @@ import java.util.concurrent.Executors;
 
 /** A thread in a different network namespace from the rest of the process; the sockets it opens and the programs it starts belong to that namespace. Thread-safe; tasks run sequentially. */
 public final class NetworkThread implements AutoCloseable {
-    private final ExecutorService inside;
+    private final ExecutorService executor;
 
     /** Starts the thread. @param enter moves the calling thread into the namespace */
     public NetworkThread(String name, Callable<?> enter) throws IOException {
-        inside =
+        executor =
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().daemon().name("machine-" + name).factory());
         try {
             Object _ = call(enter);
         } catch (IOException refused) {
-            inside.shutdownNow();
+            executor.shutdownNow();
             throw refused;
         }
     }
 
     /** Runs a task on the thread and waits for its result. */
     public <T> T call(Callable<T> work) throws IOException {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        inside.execute(
+        CompletableFuture<T> result = new CompletableFuture<>();
+        executor.execute(
                 () -> {
                     try {
-                        answer.complete(work.call());
+                        result.complete(work.call());
                     } catch (Exception failure) {
-                        answer.completeExceptionally(failure);
+                        result.completeExceptionally(failure);
                     }
                 });
         try {
-            return answer.get();
+            return result.get();
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof IOException io
                     ? io
@@ -50,6 +50,6 @@ public final class NetworkThread implements AutoCloseable {
 
     @Override
     public void close() {
-        inside.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -10,7 +10,7 @@ public final class Relay {
     private Relay() {}
 
     /** Relays until both directions have ended. The caller closes the sockets. */
-    public static void carry(Socket client, Socket server) {
+    public static void relay(Socket client, Socket server) {
         Thread back = Thread.ofVirtual().start(() -> copy(server, client));
         copy(client, server);
         try {

@@ -33,14 +33,14 @@ public record MachinePlan(
     }
 
     /** Returns a copy with only the matching services. */
-    public MachinePlan withServices(Predicate<ServicePlan> wanted) {
+    public MachinePlan withServices(Predicate<ServicePlan> filter) {
         return new MachinePlan(
                 name,
                 about,
                 addresses,
                 files,
                 aplombAs,
-                services.stream().filter(wanted).toList(),
+                services.stream().filter(filter).toList(),
                 published);
     }
 

@@ -5,7 +5,7 @@ import io.aplomb.lab.topology.MachinePlan.Endpoint;
 import io.aplomb.lab.topology.MachinePlan.PublishedPort;
 import io.aplomb.lab.topology.MachinePlan.Runs;
 import io.aplomb.lab.topology.MachinePlan.ServicePlan;
-import io.aplomb.lab.topology.YamlText.Entry;
+import io.aplomb.lab.topology.YamlReader.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,9 @@ final class ServiceReader {
     private static final int MAX_PORT = 65_535;
     private static final int HTTPS = 443;
 
-    private final YamlText yaml;
+    private final YamlReader yaml;
 
-    ServiceReader(YamlText yaml) {
+    ServiceReader(YamlReader yaml) {
         this.yaml = yaml;
     }
 
@@ -53,7 +53,7 @@ final class ServiceReader {
         return new ServicePlan(
                 entry.name(),
                 run == null ? "" : yaml.text(run.value(), "'run'"),
-                once != null && truth(once.value()),
+                once != null && parseBoolean(once.value()),
                 ready == null ? Optional.empty() : endpoint(ready.value()),
                 fields.containsKey("only") ? runs(fields.get("only").value()) : Runs.EVERYWHERE);
     }
@@ -72,7 +72,7 @@ final class ServiceReader {
         };
     }
 
-    private boolean truth(Node node) {
+    private boolean parseBoolean(Node node) {
         String text = yaml.text(node, "'once'");
         if (!text.equals("true") && !text.equals("false")) {
             yaml.error(node, "'%s' is neither true nor false".formatted(text));

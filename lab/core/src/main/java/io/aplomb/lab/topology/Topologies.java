@@ -32,22 +32,22 @@ public final class Topologies {
         }
     }
 
-    /** Loads a topology. @param word the name of a bundled topology, or a file path @throws InvalidTopology with all errors found */
-    public static Topology load(String word) throws IOException {
-        if (SHIPPED.contains(word)) {
-            return shipped(word);
+    /** Loads a topology. @param nameOrPath the name of a bundled topology, or a file path @throws InvalidTopology with all errors found */
+    public static Topology load(String nameOrPath) throws IOException {
+        if (SHIPPED.contains(nameOrPath)) {
+            return shipped(nameOrPath);
         }
-        Path file = Path.of(word);
+        Path file = Path.of(nameOrPath);
         if (!Files.isRegularFile(file)) {
             Diagnostic missing =
                     Diagnostic.error(
-                            SourcePosition.ofFile(word),
+                            SourcePosition.ofFile(nameOrPath),
                             "there is neither such a file nor a shipped topology of that name");
             throw new InvalidTopology(
-                    missing.suggesting(Suggestions.advice(word, SHIPPED)).render());
+                    missing.withSuggestion(Suggestions.advice(nameOrPath, SHIPPED)).render());
         }
         return read(
-                word,
+                nameOrPath,
                 nameOf(file),
                 Files.readString(file),
                 name ->
@@ -58,15 +58,15 @@ public final class Topologies {
 
     /** Derives a lab name from a file name. */
     private static String nameOf(Path file) {
-        String whole = file.getFileName().toString().toLowerCase(Locale.ROOT);
-        int dot = whole.indexOf('.');
-        String name = (dot > 0 ? whole.substring(0, dot) : whole).replaceAll("[^a-z0-9-]", "-");
+        String fileName = file.getFileName().toString().toLowerCase(Locale.ROOT);
+        int dot = fileName.indexOf('.');
+        String name = (dot > 0 ? fileName.substring(0, dot) : fileName).replaceAll("[^a-z0-9-]", "-");
         return TopologyReader.NAME.matcher(name).matches() ? name : "lab";
     }
 
     private static Topology shipped(String name) throws IOException {
-        String folder = name + "/";
-        try (InputStream in = Topologies.class.getResourceAsStream(folder + FILE)) {
+        String directory = name + "/";
+        try (InputStream in = Topologies.class.getResourceAsStream(directory + FILE)) {
             if (in == null) {
                 throw new IOException("missing bundled topology " + name);
             }
@@ -75,17 +75,17 @@ public final class Topologies {
                     name,
                     new String(in.readAllBytes(), StandardCharsets.UTF_8),
                     file ->
-                            Optional.ofNullable(Topologies.class.getResource(folder + file))
-                                    .map(_ -> new FileSource.Resource(folder + file)));
+                            Optional.ofNullable(Topologies.class.getResource(directory + file))
+                                    .map(_ -> new FileSource.Resource(directory + file)));
         }
     }
 
-    /** Parses a topology. @param beside resolves the files that it refers to */
+    /** Parses a topology. @param resolver resolves the files that it refers to */
     static Topology read(
-            String file, String name, String text, Function<String, Optional<FileSource>> beside)
+            String file, String name, String text, Function<String, Optional<FileSource>> resolver)
             throws InvalidTopology {
         Diagnostics findings = new Diagnostics();
-        Optional<Topology> topology = new TopologyReader(file, beside, findings).read(name, text);
+        Optional<Topology> topology = new TopologyReader(file, resolver, findings).read(name, text);
         if (topology.isEmpty() || findings.hasErrors()) {
             throw new InvalidTopology(findings.render());
         }

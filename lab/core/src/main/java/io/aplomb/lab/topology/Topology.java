@@ -31,13 +31,13 @@ public record Topology(
     }
 
     /** Returns a copy with only the matching services. */
-    public Topology withServices(Predicate<ServicePlan> wanted) {
+    public Topology withServices(Predicate<ServicePlan> filter) {
         return new Topology(
                 name,
                 about,
                 domain,
                 networks,
-                machines.stream().map(machine -> machine.withServices(wanted)).toList(),
+                machines.stream().map(machine -> machine.withServices(filter)).toList(),
                 hosts,
                 leftOut);
     }

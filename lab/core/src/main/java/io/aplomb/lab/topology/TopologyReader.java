@@ -5,7 +5,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
 import io.aplomb.lab.topology.Topology.LeftOut;
-import io.aplomb.lab.topology.YamlText.Entry;
+import io.aplomb.lab.topology.YamlReader.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,20 +28,20 @@ final class TopologyReader {
     static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
 
     /** The paths that are private to a machine; everything else is shared with the host. */
-    private static final Pattern PLACE = Pattern.compile("/(etc|opt|srv|usr|var)/.+");
+    private static final Pattern ALLOWED_PATH = Pattern.compile("/(etc|opt|srv|usr|var)/.+");
 
-    private final YamlText yaml;
+    private final YamlReader yaml;
     private final ServiceReader services;
-    private final Function<String, Optional<FileSource>> beside;
+    private final Function<String, Optional<FileSource>> resolver;
     private final Map<String, IpNetwork> networks = new LinkedHashMap<>();
     private final Map<IpAddress, String> owners = new HashMap<>();
 
-    /** @param file the file name to use in diagnostics @param beside resolves the files that the topology refers to */
+    /** @param file the file name to use in diagnostics @param resolver resolves the files that the topology refers to */
     TopologyReader(
-            String file, Function<String, Optional<FileSource>> beside, Diagnostics findings) {
-        this.yaml = new YamlText(file, findings);
+            String file, Function<String, Optional<FileSource>> resolver, Diagnostics findings) {
+        this.yaml = new YamlReader(file, findings);
         this.services = new ServiceReader(yaml);
-        this.beside = beside;
+        this.resolver = resolver;
     }
 
     /** Parses the text and reports errors to the diagnostics. The result is valid only if there are none. */
@@ -189,7 +189,7 @@ final class TopologyReader {
     }
 
     private Optional<PlacedFile> file(Entry entry) {
-        if (!PLACE.matcher(entry.name()).matches() || entry.name().contains("..")) {
+        if (!ALLOWED_PATH.matcher(entry.name()).matches() || entry.name().contains("..")) {
             yaml.error(
                     entry.key(),
                     "'%s' is not an allowed path for a machine's file".formatted(entry.name()),
@@ -200,14 +200,14 @@ final class TopologyReader {
             Entry text = yaml.fields(entry.value(), "a file", List.of("text")).get("text");
             return Optional.ofNullable(text)
                     .map(
-                            given ->
+                            inline ->
                                     new PlacedFile(
                                             entry.name(),
                                             new FileSource.Text(
-                                                    yaml.text(given.value(), "'text'"))));
+                                                    yaml.text(inline.value(), "'text'"))));
         }
         String name = yaml.text(entry.value(), "a file");
-        Optional<FileSource> source = beside.apply(name);
+        Optional<FileSource> source = resolver.apply(name);
         if (source.isEmpty()) {
             yaml.error(
                     entry.value(),

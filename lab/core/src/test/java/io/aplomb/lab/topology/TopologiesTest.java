@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the parsing of topology files and its error messages. */
 final class TopologiesTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Topology load(String text) throws IOException {
-        return Topologies.load(Files.writeString(folder.resolve("My Lab.yaml"), text).toString());
+        return Topologies.load(Files.writeString(directory.resolve("My Lab.yaml"), text).toString());
     }
 
     @Test
@@ -29,19 +29,19 @@ final class TopologiesTest {
             assertThat(topology.name()).isEqualTo(name);
             for (MachinePlan machine : topology.machines()) {
                 for (PlacedFile file : machine.files()) {
-                    file.source().copyTo(folder.resolve(name + machine.name() + file.path()));
+                    file.source().copyTo(directory.resolve(name + machine.name() + file.path()));
                 }
             }
         }
-        assertThat(folder.resolve("module16lb1/etc/keepalived/notify.sh")).isExecutable();
-        assertThat(folder.resolve("module16lb1/etc/keepalived/keepalived.conf"))
+        assertThat(directory.resolve("module16lb1/etc/keepalived/notify.sh")).isExecutable();
+        assertThat(directory.resolve("module16lb1/etc/keepalived/keepalived.conf"))
                 .isNotEmptyFile()
                 .isRegularFile();
     }
 
     @Test
     void machine_hasWhatTheFileSays() throws Exception {
-        Files.writeString(folder.resolve("page.html"), "hello");
+        Files.writeString(directory.resolve("page.html"), "hello");
         Topology topology =
                 load(
                         """
@@ -75,7 +75,7 @@ final class TopologiesTest {
     }
 
     @Test
-    void mistakes_areToldAllAtOnceWithTheirPlaces() {
+    void errors_areAllReportedWithTheirPositions() {
         assertThatThrownBy(
                         () ->
                                 load(
@@ -116,7 +116,7 @@ final class TopologiesTest {
     }
 
     @Test
-    void brokenYaml_isToldWithItsPlace() {
+    void invalidYaml_isReportedWithItsPosition() {
         assertThatThrownBy(() -> load("networks: {lan: 10.5.1.0/24\nmachines: {}\n"))
                 .isInstanceOf(InvalidTopology.class)
                 .hasMessageContaining("My Lab.yaml:2:")
@@ -125,7 +125,7 @@ final class TopologiesTest {
     }
 
     @Test
-    void unknownName_isAnsweredWithTheNearestOne() {
+    void unknownName_suggestsTheNearestOne() {
         assertThatThrownBy(() -> Topologies.load("module15"))
                 .hasMessageContaining("did you mean 'module16'?");
     }

@@ -1,8 +1,8 @@
 package io.aplomb.lab.cli;
 
 import io.aplomb.base.Suggestions;
-import io.aplomb.lab.Ground;
-import io.aplomb.lab.cli.LabLine.Answer;
+import io.aplomb.lab.IsolationMode;
+import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.linux.ProcessImage;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -60,9 +60,9 @@ public final class LabCommand {
 
     /** Runs a lab until it is asked to stop. */
     public int supervise(ParseResult command) {
-        List<String> words = command.matchedPositionalValue(0, List.of());
-        return new LabSupervisor(Path.of(words.get(0)), Ground.valueOf(words.get(1)), out)
-                .run(words.get(2), Path.of(System.getProperty(LAUNCHER, "aplomb")));
+        List<String> arguments = command.matchedPositionalValue(0, List.of());
+        return new LabSupervisor(Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
+                .run(arguments.get(2), Path.of(System.getProperty(LAUNCHER, "aplomb")));
     }
 
     /** Runs the subcommand after {@code lab}. */
@@ -72,28 +72,28 @@ public final class LabCommand {
                     lab.commandSpec().commandLine(), "Name a command, one of those below.");
         }
         ParseResult command = lab.subcommand();
-        List<String> words = command.matchedPositionalValue(0, List.of());
+        List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
-            return carryOut(LabFolders.of(environment), command, words);
+            return execute(LabDirectories.of(environment), command, arguments);
         } catch (IOException failure) {
             err.println(failure.getMessage());
             return FAILED;
         }
     }
 
-    private int carryOut(LabFolders labs, ParseResult command, List<String> words)
+    private int execute(LabDirectories labs, ParseResult command, List<String> arguments)
             throws IOException {
-        String order = command.commandSpec().name();
-        return switch (order) {
+        String request = command.commandSpec().name();
+        return switch (request) {
             case "up" ->
                     new LabStart(labs, out, err)
                             .start(
-                                    words.getFirst(),
+                                    arguments.getFirst(),
                                     command.matchedOptionValue(LabSpec.NAME, ""),
                                     command.hasMatchedOption(LabSpec.LOOPBACK));
-            case "down" -> down(labs, which(labs, words.isEmpty() ? "" : words.getFirst()));
-            case "status" -> status(labs, words, command.hasMatchedOption(LabSpec.JSON));
-            default -> runOnLab(labs.folder(which(labs, lab(command))), command, words);
+            case "down" -> down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
+            case "status" -> status(labs, arguments, command.hasMatchedOption(LabSpec.JSON));
+            default -> runOnLab(labs.directory(selectLab(labs, lab(command))), command, arguments);
         };
     }
 
@@ -101,14 +101,14 @@ public final class LabCommand {
         return command.matchedOptionValue(LabSpec.LAB, "");
     }
 
-    private int runOnLab(Path folder, ParseResult command, List<String> words) throws IOException {
-        String order = command.commandSpec().name();
-        return switch (order) {
-            case "exec" -> exec(folder, words);
+    private int runOnLab(Path directory, ParseResult command, List<String> arguments) throws IOException {
+        String request = command.commandSpec().name();
+        return switch (request) {
+            case "exec" -> exec(directory, arguments);
             case "logs" -> {
-                Answer files = ask(folder, "logs", words.getFirst());
+                LabReply files = ask(directory, "logs", arguments.getFirst());
                 if (files.exitCode() != OK) {
-                    yield tell(files);
+                    yield print(files);
                 }
                 List<Path> paths = new ArrayList<>();
                 for (String file : files.text().split("\0", -1)) {
@@ -118,66 +118,66 @@ public final class LabCommand {
                 yield OK;
             }
             case "slow" ->
-                    tell(
+                    print(
                             ask(
-                                    folder,
-                                    order,
-                                    words.getFirst(),
+                                    directory,
+                                    request,
+                                    arguments.getFirst(),
                                     LabSpec.DELAY,
                                     command.matchedOptionValue(LabSpec.DELAY, "100ms")));
-            case "cut" -> tell(LabLine.ask(LabFolders.socket(folder), cut(command, words)));
-            default -> tell(LabLine.ask(LabFolders.socket(folder), order(order, words)));
+            case "cut" -> print(LabControlProtocol.ask(LabDirectories.socket(directory), cut(command, arguments)));
+            default -> print(LabControlProtocol.ask(LabDirectories.socket(directory), request(request, arguments)));
         };
     }
 
-    private static List<String> order(String name, List<String> words) {
-        List<String> order = new ArrayList<>(List.of(name));
-        order.addAll(words);
-        return order;
+    private static List<String> request(String name, List<String> arguments) {
+        List<String> request = new ArrayList<>(List.of(name));
+        request.addAll(arguments);
+        return request;
     }
 
-    private static List<String> cut(ParseResult command, List<String> words) {
-        List<String> order = order("cut", words);
+    private static List<String> cut(ParseResult command, List<String> arguments) {
+        List<String> request = request("cut", arguments);
         if (command.hasMatchedOption(LabSpec.ONE_WAY)) {
-            order.add(LabSpec.ONE_WAY);
+            request.add(LabSpec.ONE_WAY);
         }
         if (command.hasMatchedOption(LabSpec.NETWORK)) {
-            order.add(LabSpec.NETWORK);
-            order.add(command.matchedOptionValue(LabSpec.NETWORK, ""));
+            request.add(LabSpec.NETWORK);
+            request.add(command.matchedOptionValue(LabSpec.NETWORK, ""));
         }
-        return order;
+        return request;
     }
 
-    private int tell(Answer answer) {
-        (answer.exitCode() == OK ? out : err).println(answer.text());
-        return answer.exitCode();
+    private int print(LabReply reply) {
+        (reply.exitCode() == OK ? out : err).println(reply.text());
+        return reply.exitCode();
     }
 
-    private static Answer ask(Path folder, String... words) throws IOException {
-        return LabLine.ask(LabFolders.socket(folder), List.of(words));
+    private static LabReply ask(Path directory, String... arguments) throws IOException {
+        return LabControlProtocol.ask(LabDirectories.socket(directory), List.of(arguments));
     }
 
-    private int status(LabFolders labs, List<String> words, boolean json) throws IOException {
-        List<String> asked = words.isEmpty() ? labs.up() : List.of(which(labs, words.getFirst()));
-        if (asked.isEmpty() && !json) {
+    private int status(LabDirectories labs, List<String> arguments, boolean json) throws IOException {
+        List<String> selected = arguments.isEmpty() ? labs.up() : List.of(selectLab(labs, arguments.getFirst()));
+        if (selected.isEmpty() && !json) {
             out.println("no lab is up; `aplomb lab up tp5` starts one");
         }
         int worst = OK;
-        for (String lab : asked) {
-            worst = Math.max(worst, tell(ask(labs.folder(lab), json ? "status-json" : "status")));
+        for (String lab : selected) {
+            worst = Math.max(worst, print(ask(labs.directory(lab), json ? "status-json" : "status")));
         }
         return worst;
     }
 
-    private int down(LabFolders labs, String lab) throws IOException {
-        Answer answer = ask(labs.folder(lab), "down");
-        LabStart.awaitEnd(labs.folder(lab));
+    private int down(LabDirectories labs, String lab) throws IOException {
+        LabReply reply = ask(labs.directory(lab), "down");
+        LabStart.awaitEnd(labs.directory(lab));
         out.println(lab + " is down; nothing of it is left");
-        return answer.exitCode();
+        return reply.exitCode();
     }
 
     /** Returns the named lab, or the only running one if none is named. */
-    private static String which(LabFolders labs, String named) throws IOException {
+    private static String selectLab(LabDirectories labs, String named) throws IOException {
         List<String> up = labs.up();
         if (up.isEmpty()) {
             throw new IOException("no lab is up; `aplomb lab up tp5` starts one");
@@ -194,16 +194,16 @@ public final class LabCommand {
     }
 
     /** Replaces this process with the program, which thereby owns the terminal, signals and exit code. */
-    private int exec(Path folder, List<String> words) throws IOException {
-        List<String> order = order("enter", words);
-        if (words.size() == 1) {
-            order.add("bash");
+    private int exec(Path directory, List<String> arguments) throws IOException {
+        List<String> request = request("enter", arguments);
+        if (arguments.size() == 1) {
+            request.add("bash");
         }
-        Answer entrance = LabLine.ask(LabFolders.socket(folder), order);
-        if (entrance.exitCode() != OK) {
-            return tell(entrance);
+        LabReply enterCommand = LabControlProtocol.ask(LabDirectories.socket(directory), request);
+        if (enterCommand.exitCode() != OK) {
+            return print(enterCommand);
         }
-        List<String> command = List.of(entrance.text().split("\0", -1));
+        List<String> command = List.of(enterCommand.text().split("\0", -1));
         out.flush();
         throw ProcessImage.replace(command);
     }

@@ -1,9 +1,9 @@
 package io.aplomb.lab.cli;
 
 import io.aplomb.console.Console;
-import io.aplomb.console.Settings;
+import io.aplomb.console.ConsoleSettings;
 import io.aplomb.daemon.console.AplombPlatform;
-import io.aplomb.daemon.console.SeenMachine;
+import io.aplomb.daemon.console.LabNodeView;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import java.io.Closeable;
@@ -25,27 +25,27 @@ public final class LabConsole implements Closeable {
     /** Empty if no machine runs a daemon to query. */
     private final Optional<Console> console;
 
-    private final List<String> told;
+    private final List<String> statusLines;
 
-    private LabConsole(Optional<Console> console, List<String> told) {
+    private LabConsole(Optional<Console> console, List<String> statusLines) {
         this.console = console;
-        this.told = told;
+        this.statusLines = statusLines;
     }
 
-    /** Starts the console if any machine runs a daemon. @param folder the lab's directory, which also holds the console's files */
-    public static LabConsole open(Lab lab, Path folder) throws IOException {
-        if (!lab.hasNetworks() || running(lab).stream().noneMatch(SeenMachine::hasDaemon)) {
+    /** Starts the console if any machine runs a daemon. @param directory the lab's directory, which also holds the console's files */
+    public static LabConsole open(Lab lab, Path directory) throws IOException {
+        if (!lab.hasNetworks() || running(lab).stream().noneMatch(LabNodeView::hasDaemon)) {
             return new LabConsole(Optional.empty(), List.of());
         }
         AplombPlatform platform =
-                AplombPlatform.seen(() -> running(lab), () -> LabEvents.places(folder));
+                AplombPlatform.ofLab(() -> running(lab), () -> LabEvents.directories(directory));
         Console console;
         try {
-            console = Console.start(settings(folder, PORT), platform);
+            console = Console.start(settings(directory, PORT), platform);
         } catch (BindException taken) {
-            console = Console.start(settings(folder, 0), platform);
+            console = Console.start(settings(directory, 0), platform);
         }
-        String token = Files.readString(folder.resolve("console/admin-token")).strip();
+        String token = Files.readString(directory.resolve("console/admin-token")).strip();
         return new LabConsole(
                 Optional.of(console),
                 List.of(
@@ -53,27 +53,27 @@ public final class LabConsole implements Closeable {
                                 .formatted(console.address().getPort(), token)));
     }
 
-    private static Settings settings(Path folder, int port) {
-        return new Settings(
+    private static ConsoleSettings settings(Path directory, int port) {
+        return new ConsoleSettings(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 Optional.empty(),
-                folder.resolve("console"),
+                directory.resolve("console"),
                 List.of());
     }
 
-    private static List<SeenMachine> running(Lab lab) {
+    private static List<LabNodeView> running(Lab lab) {
         return lab.machines().stream()
                 .filter(LabMachine::isOn)
                 .map(
                         each ->
-                                new SeenMachine(
+                                new LabNodeView(
                                         each.name(), Path.of("/proc/" + each.init() + "/root")))
                 .toList();
     }
 
     /** Returns a line with the console's URL and token; empty if there is no console. */
-    public List<String> told() {
-        return told;
+    public List<String> statusLines() {
+        return statusLines;
     }
 
     @Override

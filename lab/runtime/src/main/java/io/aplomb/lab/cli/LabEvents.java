@@ -10,30 +10,30 @@ import java.util.stream.Stream;
 
 /** Locates the event directories of a lab. */
 public final class LabEvents {
-    private static final String OF_MACHINE = "root/var/lib/aplomb/events";
+    private static final String MACHINE_EVENTS = "root/var/lib/aplomb/events";
 
     private LabEvents() {}
 
     /** Returns the directory in which the supervisor records injected faults. */
-    public static Path ofKeeper(Path lab) {
+    public static Path ofSupervisor(Path lab) {
         return lab.resolve("events");
     }
 
     /** Returns the existing event directories of a lab. */
-    public static List<Path> places(Path lab) throws IOException {
-        List<Path> places = new ArrayList<>(List.of(ofKeeper(lab)));
+    public static List<Path> directories(Path lab) throws IOException {
+        List<Path> directories = new ArrayList<>(List.of(ofSupervisor(lab)));
         try (Stream<Path> machines = Files.list(lab)) {
-            machines.map(machine -> machine.resolve(OF_MACHINE)).forEach(places::add);
+            machines.map(machine -> machine.resolve(MACHINE_EVENTS)).forEach(directories::add);
         }
-        return places.stream().filter(Files::isDirectory).toList();
+        return directories.stream().filter(Files::isDirectory).toList();
     }
 
     /** Returns the event directories of each running lab of this user. */
-    public static List<List<Path>> ofLabsUp(Map<String, String> environment) throws IOException {
-        LabFolders labs = LabFolders.of(environment);
+    public static List<List<Path>> ofRunningLabs(Map<String, String> environment) throws IOException {
+        LabDirectories labs = LabDirectories.of(environment);
         List<List<Path>> all = new ArrayList<>();
         for (String lab : labs.up()) {
-            all.add(places(labs.folder(lab)));
+            all.add(directories(labs.directory(lab)));
         }
         return all;
     }

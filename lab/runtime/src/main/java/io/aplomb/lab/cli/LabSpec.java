@@ -1,6 +1,6 @@
 package io.aplomb.lab.cli;
 
-import io.aplomb.host.text.Options;
+import io.aplomb.host.text.CliOptions;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The command-line syntax of {@code aplomb lab}. */
 final class LabSpec {
-    static final String WORDS = "0..*";
+    static final String ALL_POSITIONS = "0..*";
     static final String LAB = "--lab";
     static final String NAME = "--name";
     static final String LOOPBACK = "--loopback";
@@ -31,7 +31,7 @@ final class LabSpec {
         add(lab, up());
         add(lab, command("down", "Stop a lab and everything that runs in it.", "0..1", "LAB"));
         CommandSpec status = command("status", "Show the status of a lab.", "0..1", "LAB");
-        add(lab, status.addOption(Options.flag(JSON, "As JSON.")));
+        add(lab, status.addOption(CliOptions.flag(JSON, "As JSON.")));
         CommandSpec exec =
                 command(
                         "exec",
@@ -39,13 +39,13 @@ final class LabSpec {
                         "1..*",
                         "MACHINE [PROGRAM ARGUMENT...]");
         exec.parser().stopAtPositional(true);
-        add(lab, exec.addOption(which()));
+        add(lab, exec.addOption(labOption()));
         CommandSpec logs =
                 command("logs", "Print the output of a machine's services.", "1", "MACHINE[/SERVICE]");
         add(
                 lab,
-                logs.addOption(Options.flag("-f", FOLLOW, "Keep printing new output."))
-                        .addOption(which()));
+                logs.addOption(CliOptions.flag("-f", FOLLOW, "Keep printing new output."))
+                        .addOption(labOption()));
         target(lab, "kill", "Cut the power of a machine, or kill a service.");
         target(lab, "stop", "Shut a machine or a service down gracefully.");
         target(lab, "start", "Boot a machine, or start a service, and wait until it is ready.");
@@ -56,7 +56,7 @@ final class LabSpec {
         add(
                 lab,
                 command("heal", "Reconnect all cables and remove all network faults.", "0", "")
-                        .addOption(which()));
+                        .addOption(labOption()));
         return lab;
     }
 
@@ -68,17 +68,17 @@ final class LabSpec {
                         "1",
                         "MACHINE");
         slow.addOption(
-                Options.text(DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
-        return slow.addOption(which());
+                CliOptions.text(DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
+        return slow.addOption(labOption());
     }
 
     private static CommandSpec up() {
         CommandSpec up =
                 command("up", "Start a lab and wait until it is ready.", "1", "TOPOLOGY");
         up.addOption(
-                Options.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
+                CliOptions.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
         return up.addOption(
-                Options.flag(
+                CliOptions.flag(
                         LOOPBACK,
                         "Use loopback addresses, as when network namespaces are not"
  + " permitted: real programs, but no cables and no virtual IPs."));
@@ -92,38 +92,38 @@ final class LabSpec {
                         "1..2",
                         "MACHINE [MACHINE]");
         cut.addOption(
-                Options.flag(ONE_WAY, "Drop only frames from the first machine to the second."));
-        cut.addOption(Options.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
-        return cut.addOption(which());
+                CliOptions.flag(ONE_WAY, "Drop only frames from the first machine to the second."));
+        cut.addOption(CliOptions.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
+        return cut.addOption(labOption());
     }
 
     private static void target(CommandSpec lab, String name, String about) {
-        add(lab, command(name, about, "1", "MACHINE[/SERVICE]").addOption(which()));
+        add(lab, command(name, about, "1", "MACHINE[/SERVICE]").addOption(labOption()));
     }
 
     private static void add(CommandSpec lab, CommandSpec command) {
         lab.addSubcommand(command.name(), command);
     }
 
-    private static CommandSpec command(String name, String about, String arity, String words) {
+    private static CommandSpec command(String name, String about, String arity, String label) {
         CommandSpec command = failing(CommandSpec.create().name(name));
         command.usageMessage().description(about);
-        command.addOption(Options.help());
-        if (!words.isEmpty()) {
+        command.addOption(CliOptions.help());
+        if (!label.isEmpty()) {
             command.addPositional(
                     PositionalParamSpec.builder()
-                            .index(WORDS)
+                            .index(ALL_POSITIONS)
                             .arity(arity)
                             .type(List.class)
                             .auxiliaryTypes(String.class)
-                            .paramLabel(words)
+                            .paramLabel(label)
                             .build());
         }
         return command;
     }
 
-    private static OptionSpec which() {
-        return Options.text(LAB, "LAB", "The lab to use, if several are up.");
+    private static OptionSpec labOption() {
+        return CliOptions.text(LAB, "LAB", "The lab to use, if several are up.");
     }
 
     private static CommandSpec failing(CommandSpec command) {

@@ -1,8 +1,8 @@
 package io.aplomb.lab.cli;
 
-import io.aplomb.host.events.EventFolder;
-import io.aplomb.host.process.ThisProgram;
-import io.aplomb.lab.Ground;
+import io.aplomb.host.events.EventDirectory;
+import io.aplomb.host.process.SelfCommand;
+import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
 import java.io.BufferedReader;
@@ -21,22 +21,22 @@ final class LabStart {
     private static final int PAUSE_MS = 20;
 
     /** Environment variables that describe the host and must not reach the machines. */
-    private static final Set<String> OF_THIS_COMPUTER =
-            Set.of(EventFolder.VARIABLE, "APLOMB_NODE", "APLOMB_STATE");
+    private static final Set<String> HOST_VARIABLES =
+            Set.of(EventDirectory.VARIABLE, "APLOMB_NODE", "APLOMB_STATE");
 
-    private final LabFolders labs;
+    private final LabDirectories labs;
     private final PrintStream out;
     private final PrintStream err;
 
-    LabStart(LabFolders labs, PrintStream out, PrintStream err) {
+    LabStart(LabDirectories labs, PrintStream out, PrintStream err) {
         this.labs = labs;
         this.out = out;
         this.err = err;
     }
 
     /** Starts a lab and waits until it is ready, or has failed and been removed. @param name the lab's name; empty to use the topology's @param loopback whether to use loopback addresses even if networks are available @return the exit code */
-    int start(String word, String name, boolean loopback) throws IOException {
-        Topology topology = Topologies.load(word);
+    int start(String topologyName, String name, boolean loopback) throws IOException {
+        Topology topology = Topologies.load(topologyName);
         String lab = name.isEmpty() ? topology.name() : name;
         if (!Topology.isName(lab)) {
             throw new IOException(
@@ -48,43 +48,43 @@ final class LabStart {
                     "%s is up already; `aplomb lab down %s` ends it, --name starts another one"
                             .formatted(lab, lab));
         }
-        Path folder = labs.made().folder(lab);
-        Process keeper = keeper(folder, loopback ? Ground.LOOPBACK : Ground.any(), word);
-        try (BufferedReader lines = keeper.inputReader()) {
+        Path directory = labs.create().directory(lab);
+        Process supervisor = startSupervisor(directory, loopback ? IsolationMode.LOOPBACK : IsolationMode.best(), topologyName);
+        try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
                     return 0;
                 }
-                if (line.startsWith(LabSupervisor.WRONG)) {
-                    err.println(line.substring(LabSupervisor.WRONG.length()));
+                if (line.startsWith(LabSupervisor.ERROR_PREFIX)) {
+                    err.println(line.substring(LabSupervisor.ERROR_PREFIX.length()));
                 } else {
                     out.println(line);
                 }
             }
-            awaitEnd(folder);
+            awaitEnd(directory);
             return 1;
         }
     }
 
-    private static Process keeper(Path folder, Ground ground, String topology) throws IOException {
+    private static Process startSupervisor(Path directory, IsolationMode mode, String topology) throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid"));
-        List<String> program = new ArrayList<>(ThisProgram.command());
-        program.addAll(List.of(LabCommand.SUPERVISOR, folder.toString(), ground.name(), topology));
-        command.addAll(ground.command(SweptFolder.command(folder, program)));
+        List<String> program = new ArrayList<>(SelfCommand.command());
+        program.addAll(List.of(LabCommand.SUPERVISOR, directory.toString(), mode.name(), topology));
+        command.addAll(mode.command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectInput(Path.of("/dev/null").toFile())
                         .redirectErrorStream(true);
-        builder.environment().keySet().removeAll(OF_THIS_COMPUTER);
+        builder.environment().keySet().removeAll(HOST_VARIABLES);
         return builder.start();
     }
 
     /** Waits until a lab's directory has been removed. */
-    static void awaitEnd(Path folder) throws IOException {
+    static void awaitEnd(Path directory) throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_LIMIT_S);
-        while (Files.exists(folder)) {
+        while (Files.exists(directory)) {
             if (System.nanoTime() > deadlineNs) {
-                throw new IOException("the lab does not stop; its directory is " + folder);
+                throw new IOException("the lab does not stop; its directory is " + directory);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);

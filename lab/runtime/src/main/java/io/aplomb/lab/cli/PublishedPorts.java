@@ -26,7 +26,7 @@ public final class PublishedPorts implements Closeable {
             return "%s://127.0.0.1:%d/".formatted(scheme, listener.getLocalPort());
         }
 
-        String told() {
+        String describe() {
             String taken =
                     listener.getLocalPort() == plan.port() ? "" : " (" + plan.port() + " is taken)";
             return "%s%s is %s, as %s reaches it"
@@ -55,11 +55,11 @@ public final class PublishedPorts implements Closeable {
     }
 
     private static ServerSocket listen(int port) throws IOException {
-        InetAddress here = InetAddress.getLoopbackAddress();
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         try {
-            return new ServerSocket(port, BACKLOG, here);
+            return new ServerSocket(port, BACKLOG, loopback);
         } catch (IOException taken) {
-            return new ServerSocket(0, BACKLOG, here);
+            return new ServerSocket(0, BACKLOG, loopback);
         }
     }
 
@@ -73,19 +73,19 @@ public final class PublishedPorts implements Closeable {
         while (!port.listener().isClosed()) {
             try {
                 Socket client = port.listener().accept();
-                Thread _ = Thread.ofVirtual().start(() -> carry(port, client));
+                Thread _ = Thread.ofVirtual().start(() -> relay(port, client));
             } catch (IOException closed) {
                 // The lab is shutting down.
             }
         }
     }
 
-    private static void carry(Port port, Socket client) {
+    private static void relay(Port port, Socket client) {
         try (client;
                 SocketChannel channel = port.machine().call(SocketChannel::open);
                 Socket server = channel.socket()) {
             server.connect(target(port.machine(), port.plan()), CONNECT_LIMIT_MS);
-            Relay.carry(client, server);
+            Relay.relay(client, server);
         } catch (IOException unreachable) {
             // The client sees its connection close, much as with a direct connection.
         }
@@ -100,8 +100,8 @@ public final class PublishedPorts implements Closeable {
     }
 
     /** Returns one line per port that describes its destination. */
-    public List<String> told() {
-        return ports.stream().map(Port::told).toList();
+    public List<String> describe() {
+        return ports.stream().map(Port::describe).toList();
     }
 
     /** Returns the URLs to open in a browser. */

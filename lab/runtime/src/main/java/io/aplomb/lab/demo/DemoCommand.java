@@ -1,7 +1,7 @@
 package io.aplomb.lab.demo;
 
-import io.aplomb.host.process.ThisProgram;
-import io.aplomb.host.text.Options;
+import io.aplomb.host.process.SelfCommand;
+import io.aplomb.host.text.CliOptions;
 import io.aplomb.lab.udpdemo.Demo;
 import io.aplomb.lab.udpdemo.DemoCommands;
 import io.aplomb.lab.udpdemo.LoopbackRouterProcess;
@@ -43,7 +43,7 @@ public final class DemoCommand {
  + " servers, a database), injects failures while students register, and"
  + " reports the impact of each.");
         command.addOption(
-                Options.flag(
+                CliOptions.flag(
                         ONCE, "Run once and exit: 0 if everything went as expected, otherwise 1."));
         return command;
     }
@@ -53,10 +53,10 @@ public final class DemoCommand {
     }
 
     /** Runs the demo. Returns 0 if everything went as expected. */
-    public int play(ParseResult command) {
+    public int run(ParseResult command) {
         try {
             boolean once = command.hasMatchedOption(ONCE);
-            Optional<String> obstacle = PlatformDemo.obstacle();
+            Optional<String> obstacle = PlatformDemo.whyUnavailable();
             if (obstacle.isEmpty()) {
                 return PlatformDemo.start(once);
             }
@@ -66,7 +66,7 @@ public final class DemoCommand {
         } catch (IOException failure) {
             err.println("aplomb demo: " + failure.getMessage());
             return FAILED;
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return FAILED;
         }
@@ -78,16 +78,16 @@ public final class DemoCommand {
     }
 
     /** Runs the demo in a lab. This process must have the privileges to create machines. */
-    public int playInLab(ParseResult command) {
-        List<String> words = command.matchedPositionalValue(0, List.of());
+    public int runInLab(ParseResult command) {
+        List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
-            return PlatformDemo.play(Path.of(words.get(0)), Boolean.parseBoolean(words.get(1)), out)
+            return PlatformDemo.run(Path.of(arguments.get(0)), Boolean.parseBoolean(arguments.get(1)), out)
                     ? OK
                     : FAILED;
         } catch (IOException failure) {
             err.println("aplomb demo: " + failure.getMessage());
             return FAILED;
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return FAILED;
         }
@@ -98,7 +98,7 @@ public final class DemoCommand {
         return hidden(DemoCommands.LOOPBACK_ROUTER, "NAME PRIORITY OWN PEER VIRTUAL PORT", 6);
     }
 
-    private static CommandSpec hidden(String name, String words, int count) {
+    private static CommandSpec hidden(String name, String arguments, int count) {
         CommandSpec command = CommandSpec.create().name(name);
         command.usageMessage().hidden(true);
         command.addPositional(
@@ -107,22 +107,22 @@ public final class DemoCommand {
                         .arity(Integer.toString(count))
                         .type(List.class)
                         .auxiliaryTypes(String.class)
-                        .paramLabel(words)
+                        .paramLabel(arguments)
                         .build());
         return command;
     }
 
     /** Runs a virtual router until the process is terminated. */
     public int route(ParseResult command) {
-        List<String> words = command.matchedPositionalValue(0, List.of());
+        List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
             LoopbackRouterProcess.run(
-                    words.get(0),
-                    Integer.parseInt(words.get(1)),
-                    words.get(2),
-                    words.get(3),
-                    words.get(4),
-                    Integer.parseInt(words.get(5)));
+                    arguments.get(0),
+                    Integer.parseInt(arguments.get(1)),
+                    arguments.get(2),
+                    arguments.get(3),
+                    arguments.get(4),
+                    Integer.parseInt(arguments.get(5)));
             return OK;
         } catch (IOException failure) {
             err.println("aplomb demo-router: " + failure.getMessage());
@@ -132,26 +132,26 @@ public final class DemoCommand {
 
     /** Runs a web server until the process is terminated. */
     public int serve(ParseResult command) {
-        List<String> words = command.matchedPositionalValue(0, List.of());
+        List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {
-            String place = words.get(1);
-            int colon = place.lastIndexOf(':');
+            String endpoint = arguments.get(1);
+            int colon = endpoint.lastIndexOf(':');
             WebServerProcess.serve(
-                    words.get(0),
-                    place.substring(0, colon),
-                    Integer.parseInt(place.substring(colon + 1)));
+                    arguments.get(0),
+                    endpoint.substring(0, colon),
+                    Integer.parseInt(endpoint.substring(colon + 1)));
             new CountDownLatch(1).await();
             return OK;
         } catch (IOException failure) {
             err.println("aplomb demo-server: " + failure.getMessage());
             return FAILED;
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return OK;
         }
     }
 
     private static Program thisProgram() throws IOException {
-        return new Program(ThisProgram.command());
+        return new Program(SelfCommand.command());
     }
 }

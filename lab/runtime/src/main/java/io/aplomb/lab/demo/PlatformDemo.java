@@ -1,19 +1,19 @@
 package io.aplomb.lab.demo;
 
 import io.aplomb.api.event.EventKind;
-import io.aplomb.host.events.EventFolder;
+import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.process.Tether;
-import io.aplomb.host.process.ThisProgram;
-import io.aplomb.lab.Ground;
+import io.aplomb.host.process.ParentDeathWatcher;
+import io.aplomb.host.process.SelfCommand;
+import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.cli.LabConsole;
 import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.PublishedPorts;
-import io.aplomb.lab.cli.SweptFolder;
+import io.aplomb.lab.cli.ScopedDirectory;
 import io.aplomb.lab.machine.LabProcess;
-import io.aplomb.lab.progres.ProgresPlay;
+import io.aplomb.lab.progres.ProgresDemo;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.lab.udpdemo.DemoCommands;
@@ -49,11 +49,11 @@ final class PlatformDemo {
     private PlatformDemo() {}
 
     /** Returns why the demo cannot run here; empty if it can. */
-    static Optional<String> obstacle() {
+    static Optional<String> whyUnavailable() {
         if (!Files.isDirectory(example().resolve("target/progres"))) {
             return Optional.of("its application is not built (" + example() + ")");
         }
-        return Ground.whyNoNetworks();
+        return IsolationMode.whyNoNetworks();
     }
 
     private static Path launcher() {
@@ -66,67 +66,67 @@ final class PlatformDemo {
 
     /** Runs the demo in a child process and returns its exit code. @param once whether to exit after the last scenario */
     static int start(boolean once) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("aplomb-demo-");
-        List<String> program = new ArrayList<>(ThisProgram.command());
-        program.addAll(List.of(DemoCommands.PLATFORM, folder.toString(), Boolean.toString(once)));
+        Path directory = Files.createTempDirectory("aplomb-demo-");
+        List<String> program = new ArrayList<>(SelfCommand.command());
+        program.addAll(List.of(DemoCommands.PLATFORM, directory.toString(), Boolean.toString(once)));
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        command.addAll(Ground.find().command(SweptFolder.command(folder, program)));
-        Process play =
+        command.addAll(IsolationMode.find().command(ScopedDirectory.command(directory, program)));
+        Process demo =
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(play)));
-        return play.waitFor();
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
+        return demo.waitFor();
     }
 
     /** Stops the child by closing its standard input, and waits until it has exited and removed its directory. */
-    private static void end(Process play) {
+    private static void stop(Process demo) {
         try {
-            play.getOutputStream().close();
-            boolean _ = play.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
+            demo.getOutputStream().close();
+            boolean _ = demo.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
         } catch (IOException gone) {
             // It has already exited.
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Runs the demo in this process. Returns whether everything went as expected. */
-    static boolean play(Path folder, boolean once, PrintStream out)
+    static boolean run(Path directory, boolean once, PrintStream out)
             throws IOException, InterruptedException {
-        Tether.watch();
+        ParentDeathWatcher.watch();
         Story story = new Story(out, System.nanoTime());
         Topology topology = Topologies.load(TOPOLOGY);
         story.chapter(topology.about());
         topology.leftOut()
                 .forEach(each -> story.note("left out: " + each.part() + ": " + each.reason()));
-        Settings settings = new Settings(folder, launcher(), List.of(), story::event);
+        Settings settings = new Settings(directory, launcher(), List.of(), story::event);
         Map<String, String> journalHere =
-                Map.of(EventFolder.VARIABLE, LabEvents.ofKeeper(folder).toString());
+                Map.of(EventDirectory.VARIABLE, LabEvents.ofSupervisor(directory).toString());
         try (Lab lab = Lab.up(topology, settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
-                LabConsole console = LabConsole.open(lab, folder);
+                LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = EventJournal.open(journalHere, "demo")) {
-            ProgresPlay play =
-                    new ProgresPlay(
+            ProgresDemo demo =
+                    new ProgresDemo(
                             lab,
                             example(),
                             story,
-                            title -> journal.tell(EventKind.ACT, "", title, Map.of()));
-            play.awaitWhole();
+                            title -> journal.emit(EventKind.ACT, "", title, Map.of()));
+            demo.awaitHealthy();
             story.event("The platform is up. For your browser, while it lasts:");
-            console.told().forEach(story::note);
-            ports.told().forEach(story::note);
-            long beganMs = System.currentTimeMillis();
+            console.statusLines().forEach(story::note);
+            ports.describe().forEach(story::note);
+            long startMs = System.currentTimeMillis();
             // The students report how long they waited but not when, so run a probe as well.
             LabProcess probe = lab.machine("student").start(PROBE);
-            boolean good = play.play();
+            boolean good = demo.run();
             probe.stop(PROBE_LIMIT);
             story.chapter("The most severe incidents, across all layers and machines (aplomb timeline)");
-            Timelines.gravest(LabEvents.places(folder), beganMs, false)
+            Timelines.worstIncident(LabEvents.directories(directory), startMs, false)
                     .lines()
                     .forEach(story::note);
             story.chapter(
@@ -134,8 +134,8 @@ final class PlatformDemo {
                             ? "Done: everything failed once, and no registration was lost"
                             : "NOT as it must be: see the lines marked WRONG above");
             if (!once) {
-                console.told().forEach(story::note);
-                ports.told().forEach(story::note);
+                console.statusLines().forEach(story::note);
+                ports.describe().forEach(story::note);
                 story.note("The platform stays up for you to try. Ctrl-C ends it.");
                 new CountDownLatch(1).await();
             }

@@ -1,6 +1,6 @@
 package io.aplomb.lab.udpdemo;
 
-import io.aplomb.host.process.Tether;
+import io.aplomb.host.process.ParentDeathWatcher;
 
 /** Commands of this program that the demonstration starts; not for people. */
 public final class DemoCommands {
@@ -15,7 +15,7 @@ public final class DemoCommands {
     public static final String LOOPBACK_ROUTER = "demo-router";
 
     /** In the environment of a process that shall end when its input does. */
-    public static final String TETHER = Tether.VARIABLE;
+    public static final String TETHER = ParentDeathWatcher.VARIABLE;
 
     private DemoCommands() {}
 }

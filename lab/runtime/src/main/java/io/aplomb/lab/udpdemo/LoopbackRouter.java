@@ -11,7 +11,7 @@ import io.aplomb.vip.vrrp.wire.AdvertReader;
 import io.aplomb.vip.vrrp.wire.AdvertWriter;
 import io.aplomb.vip.vrrp.wire.ChecksumStyle;
 import io.aplomb.vip.vrrp.wire.Datagram;
-import io.aplomb.vip.vrrp.wire.Reading;
+import io.aplomb.vip.vrrp.wire.AdvertResult;
 import io.aplomb.vip.vrrp.wire.Vrrp;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -40,7 +40,7 @@ final class LoopbackRouter {
     private static final int LARGEST = 1500;
 
     /** How often it tries to listen where another one has not left yet, and looks for its end. */
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final VirtualRouter router;
     private final IpAddress own;
@@ -78,7 +78,7 @@ final class LoopbackRouter {
     }
 
     private void receive(DatagramSocket socket) throws IOException {
-        long waitNs = Math.clamp(router.nextTimerNs() - now(), 1, PATIENCE_NS);
+        long waitNs = Math.clamp(router.nextTimerNs() - now(), 1, TIMEOUT_NS);
         socket.setSoTimeout(Math.toIntExact(Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNs))));
         DatagramPacket packet = new DatagramPacket(new byte[LARGEST], LARGEST);
         try {
@@ -86,16 +86,16 @@ final class LoopbackRouter {
         } catch (SocketTimeoutException nothing) {
             return;
         }
-        byte[] octets = Arrays.copyOf(packet.getData(), packet.getLength());
-        Datagram datagram = new Datagram(peer, own, Vrrp.HOP_LIMIT, octets);
+        byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
+        Datagram datagram = new Datagram(peer, own, Vrrp.HOP_LIMIT, bytes);
         switch (AdvertReader.read(datagram, router.config().policy(own))) {
-            case Reading.Accepted accepted -> {
+            case AdvertResult.Accepted accepted -> {
                 long nowNs = now();
                 carryOut(
                         router.on(new Event.AdvertReceived(accepted.advert(), peer, nowNs), nowNs),
                         socket);
             }
-            case Reading.Refused refused -> LOG.debug("advert refused: {}", refused);
+            case AdvertResult.Discarded refused -> LOG.debug("advert refused: {}", refused);
         }
     }
 
@@ -133,11 +133,11 @@ final class LoopbackRouter {
     }
 
     private void send(Advert advert, DatagramSocket socket) throws IOException {
-        byte[] octets = AdvertWriter.write(advert, own, peer, ChecksumStyle.PSEUDO_HEADER);
+        byte[] bytes = AdvertWriter.write(advert, own, peer, ChecksumStyle.PSEUDO_HEADER);
         try {
             socket.send(
                     new DatagramPacket(
-                            octets, octets.length, new InetSocketAddress(inet(peer), PORT)));
+                            bytes, bytes.length, new InetSocketAddress(inet(peer), PORT)));
         } catch (java.net.PortUnreachableException nobodyThere) {
             LOG.debug("nobody at {}", peer);
         }

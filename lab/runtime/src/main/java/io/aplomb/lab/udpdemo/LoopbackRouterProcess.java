@@ -1,7 +1,7 @@
 package io.aplomb.lab.udpdemo;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.vip.vrrp.router.Election;
+import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
 import io.aplomb.vip.vrrp.router.WireOptions;
@@ -64,7 +64,7 @@ public final class LoopbackRouterProcess {
             String name, int priority, IpAddress peer, IpAddress virtual) {
         List<VirtualAddress> addresses = List.of(VirtualAddress.of(virtual));
         return RouterConfig.of(name, VRID, VrrpVersion.V3, addresses)
-                .with(Election.DEFAULT.withPriority(priority))
+                .with(ElectionOptions.DEFAULT.withPriority(priority))
                 .with(
                         new WireOptions(
                                 VrrpVersion.V3,

@@ -28,7 +28,7 @@ final class Stage implements AutoCloseable {
     private final Platform platform;
     private final Story story;
     private final Sightings sightings;
-    private final Path folder;
+    private final Path directory;
     private final Map<String, Child> children = new LinkedHashMap<>();
     private final Map<String, Deque<String>> lastLines = new LinkedHashMap<>();
 
@@ -37,7 +37,7 @@ final class Stage implements AutoCloseable {
         this.platform = platform;
         this.story = story;
         this.sightings = sightings;
-        this.folder = Files.createTempDirectory("aplomb-demo");
+        this.directory = Files.createTempDirectory("aplomb-demo");
     }
 
     Platform platform() {
@@ -45,7 +45,7 @@ final class Stage implements AutoCloseable {
     }
 
     Path configurationFile(Balancer balancer) {
-        return folder.resolve(balancer.name() + ".cfg");
+        return directory.resolve(balancer.name() + ".cfg");
     }
 
     /** Starts everything and returns when every port answers. */
@@ -87,12 +87,12 @@ final class Stage implements AutoCloseable {
         for (Child child : new ArrayList<>(children.values()).reversed()) {
             child.close();
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Files.delete(file);
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 
     private void launch(

@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.availability;
 
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +16,8 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
     public record Row(
             String name,
             String group,
-            Expectation expectation,
-            Figures figures,
+            AvailabilityObjective expectation,
+            AvailabilityMetrics metrics,
             List<Period> periods) {
         public Row {
             periods = List.copyOf(periods);
@@ -25,15 +25,15 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
 
         /** Returns the best class that the measurement supports. An outage between two checks can go undetected, so a higher class may require a longer measurement. */
         public Optional<DowntimeClass> downtimeClass() {
-            if (figures.availability().isEmpty()) {
+            if (metrics.availability().isEmpty()) {
                 return Optional.empty();
             }
-            double unseen = (double) expectation.intervalMs() / figures.measuredMs();
+            double undetectableShare = (double) expectation.intervalMs() / metrics.measuredMs();
             return DowntimeClass.of(
-                    Math.min(figures.availability().getAsDouble(), 1 - Math.min(1, unseen)));
+                    Math.min(metrics.availability().getAsDouble(), 1 - Math.min(1, undetectableShare)));
         }
     }
 
     /** Time range with the worst state observed in it. */
-    public record Period(long fromMs, long toMs, Presence presence) {}
+    public record Period(long fromMs, long toMs, AvailabilityState presence) {}
 }

@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.availability;
 
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -10,56 +10,56 @@ final class Layers {
 
     private Layers() {}
 
-    static List<Stretch> merged(List<List<Stretch>> services, long fromMs, long toMs) {
-        TreeSet<Long> borders = new TreeSet<>(List.of(fromMs, toMs));
+    static List<AvailabilitySegment> merged(List<List<AvailabilitySegment>> services, long fromMs, long toMs) {
+        TreeSet<Long> boundaries = new TreeSet<>(List.of(fromMs, toMs));
         services.stream()
                 .flatMap(List::stream)
-                .flatMap(piece -> List.of(piece.fromMs(), piece.toMs()).stream())
-                .filter(border -> border > fromMs && border < toMs)
-                .forEach(borders::add);
+                .flatMap(segment -> List.of(segment.fromMs(), segment.toMs()).stream())
+                .filter(boundary -> boundary > fromMs && boundary < toMs)
+                .forEach(boundaries::add);
         int[] next = new int[services.size()];
-        List<Stretch> merged = new ArrayList<>();
-        Presence before = Presence.UNKNOWN;
-        long begin = borders.removeFirst();
-        for (long end : borders) {
-            List<Stretch> parts = new ArrayList<>();
+        List<AvailabilitySegment> merged = new ArrayList<>();
+        AvailabilityState before = AvailabilityState.UNKNOWN;
+        long start = boundaries.removeFirst();
+        for (long end : boundaries) {
+            List<AvailabilitySegment> parts = new ArrayList<>();
             for (int i = 0; i < next.length; i++) {
-                List<Stretch> pieces = services.get(i);
-                while (next[i] < pieces.size() && pieces.get(next[i]).toMs() <= begin) {
+                List<AvailabilitySegment> segments = services.get(i);
+                while (next[i] < segments.size() && segments.get(next[i]).toMs() <= start) {
                     next[i]++;
                 }
-                if (next[i] < pieces.size() && pieces.get(next[i]).fromMs() < end) {
-                    parts.add(pieces.get(next[i]).within(begin, end));
+                if (next[i] < segments.size() && segments.get(next[i]).fromMs() < end) {
+                    parts.add(segments.get(next[i]).within(start, end));
                 }
             }
-            Stretch piece = together(parts, begin, end, before);
-            before = piece.worst() == Presence.UNKNOWN ? before : piece.worst();
-            merged.add(piece);
-            begin = end;
+            AvailabilitySegment segment = combine(parts, start, end, before);
+            before = segment.worst() == AvailabilityState.UNKNOWN ? before : segment.worst();
+            merged.add(segment);
+            start = end;
         }
         return merged;
     }
 
-    private static Stretch together(List<Stretch> parts, long fromMs, long toMs, Presence before) {
+    private static AvailabilitySegment combine(List<AvailabilitySegment> parts, long fromMs, long toMs, AvailabilityState before) {
         long ms = toMs - fromMs;
         boolean summed = parts.stream().anyMatch(part -> part.downMs() > 0 && part.downMs() < ms);
         if (summed) {
             // A daily summary does not show which outages overlapped, so add them up.
-            long down = Math.min(ms, parts.stream().mapToLong(Stretch::downMs).sum());
-            long up = Math.min(ms - down, parts.stream().mapToLong(Stretch::upMs).max().orElse(0));
-            int outages = parts.stream().mapToInt(Stretch::outages).sum();
-            return new Stretch(fromMs, toMs, up, down, 0, outages);
+            long down = Math.min(ms, parts.stream().mapToLong(AvailabilitySegment::downMs).sum());
+            long up = Math.min(ms - down, parts.stream().mapToLong(AvailabilitySegment::upMs).max().orElse(0));
+            int outages = parts.stream().mapToInt(AvailabilitySegment::outages).sum();
+            return new AvailabilitySegment(fromMs, toMs, up, down, 0, outages);
         }
-        Presence presence =
+        AvailabilityState presence =
                 parts.stream()
-                        .map(Stretch::worst)
+                        .map(AvailabilitySegment::worst)
                         .min((one, other) -> Integer.compare(rank(one), rank(other)))
-                        .orElse(Presence.UNKNOWN);
-        return Stretch.of(
-                fromMs, toMs, presence, presence == Presence.DOWN && before != Presence.DOWN);
+                        .orElse(AvailabilityState.UNKNOWN);
+        return AvailabilitySegment.of(
+                fromMs, toMs, presence, presence == AvailabilityState.DOWN && before != AvailabilityState.DOWN);
     }
 
-    private static int rank(Presence presence) {
+    private static int rank(AvailabilityState presence) {
         return switch (presence) {
             case DOWN -> 0;
             case UP -> 1;

@@ -2,11 +2,11 @@ package io.aplomb.monitoring.availability;
 
 import io.aplomb.monitoring.availability.LedgerLine.Changed;
 import io.aplomb.monitoring.availability.LedgerLine.Ended;
-import io.aplomb.monitoring.availability.LedgerLine.Expected;
-import io.aplomb.monitoring.availability.LedgerLine.Sum;
-import io.aplomb.monitoring.availability.LedgerLine.Summed;
+import io.aplomb.monitoring.availability.LedgerLine.ObjectiveSet;
+import io.aplomb.monitoring.availability.LedgerLine.Totals;
+import io.aplomb.monitoring.availability.LedgerLine.Summary;
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,43 +14,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Long-term availability history. Only state changes are stored, so a stable service takes almost no space, and old data is compacted into daily summaries ({@link #summed}). Gaps between monitoring runs count as unknown. Immutable once read. */
+/** Long-term availability history. Only state changes are stored, so a stable service takes almost no space, and old data is compacted into daily summaries ({@link #compact}). Gaps between monitoring runs count as unknown. Immutable once read. */
 public final class Ledger {
 
     private static final long DAY_MS = 86_400_000;
 
     /** History of one service. */
-    private static final class Account {
-        private final List<Stretch> pieces = new ArrayList<>();
-        private Expectation expectation = Expectation.NONE;
-        private Presence presence = Presence.UNKNOWN;
+    private static final class ServiceHistory {
+        private final List<AvailabilitySegment> segments = new ArrayList<>();
+        private AvailabilityObjective objective = AvailabilityObjective.NONE;
+        private AvailabilityState presence = AvailabilityState.UNKNOWN;
 
         /** Last state other than unknown, so that a measurement gap does not split an outage in two. */
-        private Presence known = Presence.UNKNOWN;
+        private AvailabilityState lastKnown = AvailabilityState.UNKNOWN;
 
-        private boolean begins;
+        private boolean startsOutage;
         private long sinceMs = Long.MIN_VALUE;
 
         void close(long atMs) {
             if (sinceMs != Long.MIN_VALUE && atMs > sinceMs) {
-                pieces.add(Stretch.of(sinceMs, atMs, presence, begins));
-                begins = false;
+                segments.add(AvailabilitySegment.of(sinceMs, atMs, presence, startsOutage));
+                startsOutage = false;
                 sinceMs = atMs;
             }
         }
 
-        void change(long atMs, Presence next, boolean goesOn) {
+        void change(long atMs, AvailabilityState next, boolean continued) {
             close(atMs);
             sinceMs = Math.max(sinceMs, atMs);
-            begins = next == Presence.DOWN && known != Presence.DOWN && !goesOn;
+            startsOutage = next == AvailabilityState.DOWN && lastKnown != AvailabilityState.DOWN && !continued;
             presence = next;
-            known = next == Presence.UNKNOWN ? known : next;
+            lastKnown = next == AvailabilityState.UNKNOWN ? lastKnown : next;
         }
 
-        void add(Sum sum) {
+        void add(Totals sum) {
             close(sum.fromMs());
-            pieces.add(
-                    new Stretch(
+            segments.add(
+                    new AvailabilitySegment(
                             sum.fromMs(),
                             sum.toMs(),
                             sum.upMs(),
@@ -58,12 +58,12 @@ public final class Ledger {
                             sum.plannedMs(),
                             sum.outages()));
             sinceMs = sum.toMs();
-            presence = Presence.UNKNOWN;
+            presence = AvailabilityState.UNKNOWN;
         }
     }
 
-    private final Map<ServiceName, Account> accounts = new TreeMap<>();
-    private int damaged;
+    private final Map<ServiceName, ServiceHistory> histories = new TreeMap<>();
+    private int corruptLines;
 
     private Ledger() {}
 
@@ -74,96 +74,96 @@ public final class Ledger {
         for (String line : text.lines().filter(each -> !each.isEmpty()).toList()) {
             Optional<LedgerLine> read = LedgerLine.parse(line);
             if (read.isEmpty()) {
-                ledger.damaged++;
+                ledger.corruptLines++;
             } else {
-                ledger.take(read.get());
+                ledger.apply(read.get());
                 latestMs = Math.max(latestMs, read.get().atMs());
             }
         }
-        for (Account account : ledger.accounts.values()) {
-            account.close(latestMs);
+        for (ServiceHistory history : ledger.histories.values()) {
+            history.close(latestMs);
         }
         return ledger;
     }
 
     /** Merges the ledgers of several machines. A service that several machines monitored at once counts as down if any of them recorded it as down. */
-    public static Ledger together(List<Ledger> ledgers) {
-        Map<ServiceName, List<Account>> byService = new TreeMap<>();
+    public static Ledger merge(List<Ledger> ledgers) {
+        Map<ServiceName, List<ServiceHistory>> byService = new TreeMap<>();
         Ledger all = new Ledger();
         for (Ledger each : ledgers) {
-            all.damaged += each.damaged;
-            each.accounts.forEach(
-                    (name, account) -> {
-                        if (!account.pieces.isEmpty()) {
-                            byService.computeIfAbsent(name, _ -> new ArrayList<>()).add(account);
+            all.corruptLines += each.corruptLines;
+            each.histories.forEach(
+                    (name, history) -> {
+                        if (!history.segments.isEmpty()) {
+                            byService.computeIfAbsent(name, _ -> new ArrayList<>()).add(history);
                         }
                     });
         }
-        byService.forEach((name, accounts) -> all.accounts.put(name, together(name, accounts)));
+        byService.forEach((name, histories) -> all.histories.put(name, merge(name, histories)));
         return all;
     }
 
-    private static Account together(ServiceName name, List<Account> accounts) {
-        Account latest =
-                accounts.stream()
+    private static ServiceHistory merge(ServiceName name, List<ServiceHistory> histories) {
+        ServiceHistory latest =
+                histories.stream()
                         .max(Comparator.comparingLong(Ledger::lastMs))
                         .orElseThrow(() -> new IllegalArgumentException(name.toString()));
-        if (accounts.size() == 1) {
+        if (histories.size() == 1) {
             return latest;
         }
         long fromMs =
-                accounts.stream()
-                        .mapToLong(each -> each.pieces.getFirst().fromMs())
+                histories.stream()
+                        .mapToLong(each -> each.segments.getFirst().fromMs())
                         .min()
                         .orElseThrow();
-        Account one = new Account();
-        one.expectation = latest.expectation;
-        one.pieces.addAll(
+        ServiceHistory one = new ServiceHistory();
+        one.objective = latest.objective;
+        one.segments.addAll(
                 Layers.merged(
-                        accounts.stream().map(each -> each.pieces).toList(),
+                        histories.stream().map(each -> each.segments).toList(),
                         fromMs,
                         lastMs(latest)));
         return one;
     }
 
-    private void take(LedgerLine read) {
+    private void apply(LedgerLine read) {
         switch (read) {
             case Changed line ->
-                    account(line.service()).change(line.atMs(), line.presence(), line.goesOn());
-            case Expected line -> account(line.service()).expectation = line.expectation();
-            case Summed line -> account(line.service()).add(line.sum());
+                    historyOf(line.service()).change(line.atMs(), line.presence(), line.continued());
+            case ObjectiveSet line -> historyOf(line.service()).objective = line.expectation();
+            case Summary line -> historyOf(line.service()).add(line.sum());
             case Ended line ->
-                    accounts.values()
-                            .forEach(each -> each.change(line.atMs(), Presence.UNKNOWN, false));
+                    histories.values()
+                            .forEach(each -> each.change(line.atMs(), AvailabilityState.UNKNOWN, false));
         }
     }
 
-    private Account account(ServiceName name) {
-        return accounts.computeIfAbsent(name, _ -> new Account());
+    private ServiceHistory historyOf(ServiceName name) {
+        return histories.computeIfAbsent(name, _ -> new ServiceHistory());
     }
 
     /** Returns the number of lines that could not be parsed. */
     public int damagedLines() {
-        return damaged;
+        return corruptLines;
     }
 
     /** Returns the report for a range in epoch milliseconds. */
     public AvailabilityReport report(long fromMs, long toMs) {
         List<AvailabilityReport.Row> services = new ArrayList<>();
-        Map<String, List<List<Stretch>>> layers = new TreeMap<>();
-        accounts.forEach(
-                (name, account) -> {
-                    Figures figures = Figures.of(account.pieces, fromMs, toMs);
-                    if (figures.unknownMs() < toMs - fromMs) {
+        Map<String, List<List<AvailabilitySegment>>> layers = new TreeMap<>();
+        histories.forEach(
+                (name, history) -> {
+                    AvailabilityMetrics metrics = AvailabilityMetrics.of(history.segments, fromMs, toMs);
+                    if (metrics.unknownMs() < toMs - fromMs) {
                         services.add(
                                 new AvailabilityReport.Row(
                                         name.service(),
                                         name.group(),
-                                        account.expectation,
-                                        figures,
-                                        Strip.of(account.pieces, fromMs, toMs)));
-                        layers.computeIfAbsent(account.expectation.layer(), _ -> new ArrayList<>())
-                                .add(account.pieces);
+                                        history.objective,
+                                        metrics,
+                                        AvailabilityBar.of(history.segments, fromMs, toMs)));
+                        layers.computeIfAbsent(history.objective.layer(), _ -> new ArrayList<>())
+                                .add(history.segments);
                     }
                 });
         List<AvailabilityReport.Row> rows = new ArrayList<>();
@@ -172,74 +172,74 @@ public final class Ledger {
     }
 
     private AvailabilityReport.Row layer(
-            String layer, List<List<Stretch>> services, long fromMs, long toMs) {
-        List<Stretch> merged = Layers.merged(services, fromMs, toMs);
+            String layer, List<List<AvailabilitySegment>> services, long fromMs, long toMs) {
+        List<AvailabilitySegment> merged = Layers.merged(services, fromMs, toMs);
         long intervalMs =
-                accounts.values().stream()
-                        .map(account -> account.expectation)
+                histories.values().stream()
+                        .map(history -> history.objective)
                         .filter(each -> each.layer().equals(layer))
-                        .mapToLong(Expectation::intervalMs)
+                        .mapToLong(AvailabilityObjective::intervalMs)
                         .max()
                         .orElse(0);
         return new AvailabilityReport.Row(
                 layer,
                 "",
-                new Expectation(layer, 0, intervalMs),
-                Figures.of(merged, fromMs, toMs),
-                Strip.of(merged, fromMs, toMs));
+                new AvailabilityObjective(layer, 0, intervalMs),
+                AvailabilityMetrics.of(merged, fromMs, toMs),
+                AvailabilityBar.of(merged, fromMs, toMs));
     }
 
     /** Returns the ledger's text, with all data before the given time compacted to one line per service and day. The time is rounded down to the start of its UTC day. */
-    public String summed(long beforeMs) {
-        long borderMs = Math.floorDiv(beforeMs, DAY_MS) * DAY_MS;
+    public String compact(long beforeMs) {
+        long boundaryMs = Math.floorDiv(beforeMs, DAY_MS) * DAY_MS;
         List<LedgerLine> lines = new ArrayList<>();
-        accounts.forEach(
-                (name, account) -> {
-                    lines.add(new Expected(borderMs, name, account.expectation));
-                    days(account.pieces, borderMs)
-                            .forEach(day -> lines.add(new Summed(name, sum(day))));
+        histories.forEach(
+                (name, history) -> {
+                    lines.add(new ObjectiveSet(boundaryMs, name, history.objective));
+                    days(history.segments, boundaryMs)
+                            .forEach(day -> lines.add(new Summary(name, sum(day))));
                     boolean first = true;
-                    for (Stretch piece : account.pieces) {
-                        if (piece.toMs() > borderMs) {
-                            long from = Math.max(borderMs, piece.fromMs());
-                            boolean goesOn = first && piece.fromMs() < borderMs;
+                    for (AvailabilitySegment segment : history.segments) {
+                        if (segment.toMs() > boundaryMs) {
+                            long from = Math.max(boundaryMs, segment.fromMs());
+                            boolean continued = first && segment.fromMs() < boundaryMs;
                             lines.add(
                                     new Changed(
                                             from,
                                             name,
-                                            piece.worst(),
-                                            goesOn || piece.outages() == 0));
+                                            segment.worst(),
+                                            continued || segment.outages() == 0));
                             first = false;
                         }
                     }
-                    lines.add(new Changed(lastMs(account), name, Presence.UNKNOWN, false));
+                    lines.add(new Changed(lastMs(history), name, AvailabilityState.UNKNOWN, false));
                 });
         StringBuilder text = new StringBuilder();
         lines.forEach(line -> text.append(line.text()));
         return text.toString();
     }
 
-    private static long lastMs(Account account) {
-        return account.pieces.isEmpty() ? 0 : account.pieces.getLast().toMs();
+    private static long lastMs(ServiceHistory history) {
+        return history.segments.isEmpty() ? 0 : history.segments.getLast().toMs();
     }
 
-    private static Sum sum(Stretch of) {
-        return new Sum(
+    private static Totals sum(AvailabilitySegment of) {
+        return new Totals(
                 of.fromMs(), of.toMs(), of.upMs(), of.downMs(), of.plannedMs(), of.outages());
     }
 
-    private static List<Stretch> days(List<Stretch> pieces, long borderMs) {
-        Map<Long, Stretch> days = new TreeMap<>();
-        for (Stretch piece : pieces) {
-            long fromMs = piece.fromMs();
-            boolean begins = true;
-            while (fromMs < Math.min(piece.toMs(), borderMs)) {
+    private static List<AvailabilitySegment> days(List<AvailabilitySegment> segments, long boundaryMs) {
+        Map<Long, AvailabilitySegment> days = new TreeMap<>();
+        for (AvailabilitySegment segment : segments) {
+            long fromMs = segment.fromMs();
+            boolean startsOutage = true;
+            while (fromMs < Math.min(segment.toMs(), boundaryMs)) {
                 long day = Math.floorDiv(fromMs, DAY_MS);
-                long toMs = Math.min(piece.toMs(), (day + 1) * DAY_MS);
-                Stretch part = piece.within(fromMs, toMs);
-                Stretch counted = begins ? part : part.withoutOutages();
-                days.merge(day, counted, Stretch::and);
-                begins = false;
+                long toMs = Math.min(segment.toMs(), (day + 1) * DAY_MS);
+                AvailabilitySegment part = segment.within(fromMs, toMs);
+                AvailabilitySegment counted = startsOutage ? part : part.withoutOutages();
+                days.merge(day, counted, AvailabilitySegment::mergeWith);
+                startsOutage = false;
                 fromMs = toMs;
             }
         }

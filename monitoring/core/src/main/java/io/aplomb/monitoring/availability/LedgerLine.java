@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.availability;
 
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,19 +13,19 @@ public sealed interface LedgerLine {
     /** Returns the timestamp in epoch milliseconds. */
     long atMs();
 
-    /** The state of a service changed. @param goesOn whether the state continues from before this line */
-    record Changed(long atMs, ServiceName service, Presence presence, boolean goesOn)
+    /** The state of a service changed. @param continued whether the state continues from before this line */
+    record Changed(long atMs, ServiceName service, AvailabilityState presence, boolean continued)
             implements LedgerLine {}
 
     /** The objective of a service was set. */
-    record Expected(long atMs, ServiceName service, Expectation expectation)
+    record ObjectiveSet(long atMs, ServiceName service, AvailabilityObjective expectation)
             implements LedgerLine {}
 
     /** Monitoring stopped. */
     record Ended(long atMs) implements LedgerLine {}
 
     /** Summary of a compacted time range. */
-    record Summed(ServiceName service, Sum sum) implements LedgerLine {
+    record Summary(ServiceName service, Totals sum) implements LedgerLine {
         @Override
         public long atMs() {
             return sum.fromMs();
@@ -33,7 +33,7 @@ public sealed interface LedgerLine {
     }
 
     /** Time range with its totals, in milliseconds. */
-    record Sum(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {}
+    record Totals(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {}
 
     /** Returns the line as stored, including the newline. */
     default String text() {
@@ -43,11 +43,11 @@ public sealed interface LedgerLine {
                             "%d %s %s"
                                     .formatted(
                                             line.atMs(),
-                                            line.goesOn()
+                                            line.continued()
                                                     ? code(line.presence()).toLowerCase(Locale.ROOT)
                                                     : code(line.presence()),
                                             line.service());
-                    case Expected line ->
+                    case ObjectiveSet line ->
                             "%d E %s %s %d %s"
                                     .formatted(
                                             line.atMs(),
@@ -56,7 +56,7 @@ public sealed interface LedgerLine {
                                             line.expectation().intervalMs(),
                                             line.expectation().layer());
                     case Ended line -> "%d X".formatted(line.atMs());
-                    case Summed line ->
+                    case Summary line ->
                             "%d S %s %d %d %d %d %d"
                                     .formatted(
                                             line.sum().fromMs(),
@@ -67,10 +67,10 @@ public sealed interface LedgerLine {
                                             line.sum().plannedMs(),
                                             line.sum().outages());
                 };
-        return text + ' ' + seal(text) + '\n';
+        return text + ' ' + checksum(text) + '\n';
     }
 
-    private static String code(Presence presence) {
+    private static String code(AvailabilityState presence) {
         return switch (presence) {
             case UP -> "U";
             case DOWN -> "D";
@@ -79,7 +79,7 @@ public sealed interface LedgerLine {
         };
     }
 
-    private static String seal(String text) {
+    private static String checksum(String text) {
         CRC32 sum = new CRC32();
         sum.update(text.getBytes(StandardCharsets.UTF_8));
         return String.format(Locale.ROOT, "%04x", sum.getValue() & 0xffff);
@@ -88,7 +88,7 @@ public sealed interface LedgerLine {
     /** Parses a line. Returns empty if it is corrupt. */
     static Optional<LedgerLine> parse(String line) {
         int last = line.lastIndexOf(' ');
-        if (last < 0 || !line.substring(last + 1).equals(seal(line.substring(0, last)))) {
+        if (last < 0 || !line.substring(last + 1).equals(checksum(line.substring(0, last)))) {
             return Optional.empty();
         }
         try {
@@ -103,18 +103,18 @@ public sealed interface LedgerLine {
         return switch (cells[1]) {
             case "X" -> new Ended(atMs);
             case "E" ->
-                    new Expected(
+                    new ObjectiveSet(
                             atMs,
                             service(cells[2]),
-                            new Expectation(
+                            new AvailabilityObjective(
                                     cells[5],
                                     Double.parseDouble(cells[3]),
                                     Long.parseLong(cells[4])));
             case "S" -> {
                 String[] rest = cells[5].split(" ", -1);
-                yield new Summed(
+                yield new Summary(
                         service(cells[2]),
-                        new Sum(
+                        new Totals(
                                 atMs,
                                 Long.parseLong(cells[3]),
                                 Long.parseLong(cells[4]),
@@ -124,7 +124,7 @@ public sealed interface LedgerLine {
             }
             default -> {
                 String code = cells[1].toUpperCase(Locale.ROOT);
-                for (Presence each : Presence.values()) {
+                for (AvailabilityState each : AvailabilityState.values()) {
                     if (code(each).equals(code)) {
                         yield new Changed(atMs, service(cells[2]), each, !code.equals(cells[1]));
                     }

@@ -27,34 +27,34 @@ final class AlignedClocks {
     private AlignedClocks() {}
 
     /** Returns the distinct events with their aligned times, oldest first. */
-    static List<Dated> order(Collection<Event> events) {
+    static List<AlignedEvent> order(Collection<Event> events) {
         Map<String, List<Event>> byBoot = new HashMap<>();
         // Remove duplicates, which would bias the median.
         for (Event event : new HashSet<>(events)) {
             byBoot.computeIfAbsent(event.at().boot(), _ -> new ArrayList<>()).add(event);
         }
-        List<Dated> dated = new ArrayList<>();
-        byBoot.values().forEach(ofOne -> date(ofOne, dated));
-        dated.sort(
-                Comparator.comparingLong(Dated::ns)
+        List<AlignedEvent> aligned = new ArrayList<>();
+        byBoot.values().forEach(bootEvents -> align(bootEvents, aligned));
+        aligned.sort(
+                Comparator.comparingLong(AlignedEvent::ns)
                         .thenComparing(each -> each.event().at().boot())
-                        .thenComparing(Dated::event, BY_CLOCK));
-        return dated;
+                        .thenComparing(AlignedEvent::event, BY_CLOCK));
+        return aligned;
     }
 
-    private static void date(List<Event> ofOne, List<Dated> dated) {
-        ofOne.sort(BY_CLOCK);
+    private static void align(List<Event> bootEvents, List<AlignedEvent> aligned) {
+        bootEvents.sort(BY_CLOCK);
         long latestNs = Long.MIN_VALUE;
         int from = 0;
-        while (from < ofOne.size()) {
+        while (from < bootEvents.size()) {
             int to = from + 1;
-            while (to < ofOne.size() && !jumps(ofOne.get(to - 1), ofOne.get(to))) {
+            while (to < bootEvents.size() && !jumps(bootEvents.get(to - 1), bootEvents.get(to))) {
                 to++;
             }
-            long offsetNs = median(ofOne.subList(from, to));
-            for (Event event : ofOne.subList(from, to)) {
+            long offsetNs = median(bootEvents.subList(from, to));
+            for (Event event : bootEvents.subList(from, to)) {
                 latestNs = Math.max(latestNs, event.at().monotonicNs() + offsetNs);
-                dated.add(new Dated(latestNs, event));
+                aligned.add(new AlignedEvent(latestNs, event));
             }
             from = to;
         }

@@ -2,7 +2,7 @@ package io.aplomb.monitoring.incident;
 
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Measurement;
 import io.aplomb.api.event.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,7 @@ public record Timeline(
         List<Step> steps,
         List<Outage> outages,
         List<String> untroubled,
-        Map<Figure, Long> requests,
+        Map<Measurement, Long> requests,
         List<Absence> absences,
         List<Entry> entries) {
 
@@ -58,28 +58,28 @@ public record Timeline(
     }
 
     /** Returns whether probes ran throughout and saw no outage, whatever failed behind the load balancer. */
-    public boolean costNothing() {
+    public boolean hadNoClientImpact() {
         return !untroubled.isEmpty() && outage().filter(Outage::measured).isEmpty();
     }
 
     /** Returns all incidents in a history, oldest first. @param events events of any number of machines, in any order; duplicates count once */
     public static List<Timeline> of(Collection<Event> events) {
-        List<Dated> history = new ArrayList<>();
+        List<AlignedEvent> history = new ArrayList<>();
         Set<Object> known = new HashSet<>();
-        for (Dated each : AlignedClocks.order(events)) {
+        for (AlignedEvent each : AlignedClocks.order(events)) {
             if (known.add(identity(each.event()))) {
                 history.add(each);
             }
         }
-        return Incidents.of(history).stream()
-                .map(incident -> new Telling(incident, history).timeline())
+        return IncidentDetector.of(history).stream()
+                .map(incident -> new TimelineBuilder(incident, history).timeline())
                 .toList();
     }
 
     /** Returns the deduplication key. Reports of one cluster decision by several nodes have the same key. */
     private static Object identity(Event event) {
-        return event.figures().containsKey(Figure.AGREED_MS)
-                ? List.of(event.kind(), event.subject(), event.text(), event.figures())
+        return event.measurements().containsKey(Measurement.AGREED_MS)
+                ? List.of(event.kind(), event.subject(), event.text(), event.measurements())
                 : event;
     }
 }

@@ -22,7 +22,7 @@ public record AlertPeriod(
     }
 
     /** Event that triggers an alert program. */
-    public enum Occasion {
+    public enum Trigger {
         /** The service fails. */
         FAILURE("alert"),
         /** The service recovers. */
@@ -36,7 +36,7 @@ public record AlertPeriod(
 
         private final String keyword;
 
-        Occasion(String keyword) {
+        Trigger(String keyword) {
             this.keyword = keyword;
         }
 
@@ -47,7 +47,7 @@ public record AlertPeriod(
     }
 
     /** Alert program with its trigger. @param exits the monitor exit statuses for which it runs, or empty for all */
-    public record Alert(Occasion occasion, Optional<ExitRange> exits, Invocation invocation) {}
+    public record Alert(Trigger trigger, Optional<ExitRange> exits, Invocation invocation) {}
 
     /** Inclusive range of monitor exit statuses. */
     public record ExitRange(int first, int last) {
@@ -58,7 +58,7 @@ public record AlertPeriod(
     }
 
     /** Change that causes an alert to be repeated before the {@code alertevery} interval has elapsed. */
-    public enum News {
+    public enum RepeatCondition {
         /** The summary changed. */
         SUMMARY,
         /** The output changed. */
@@ -70,7 +70,7 @@ public record AlertPeriod(
     }
 
     /** The {@code alertevery} setting. @param ms minimum interval between alerts, or 0 to alert on every failure */
-    public record Every(long ms, News unless) {}
+    public record Every(long ms, RepeatCondition unless) {}
 
     /** The {@code alertafter} setting: a number of failures, a failure duration, or a number of failures within a time window. @param failures 0 for any number @param ms 0 for any duration */
     public record After(int failures, long ms) {}

@@ -31,12 +31,12 @@ public sealed interface Dependency {
     record Constant(boolean holds) implements Dependency {}
 
     /** Evaluates the expression, using the predicate to decide whether a service is up. */
-    default boolean holds(Predicate<ServiceName> well) {
+    default boolean holds(Predicate<ServiceName> isUp) {
         return switch (this) {
-            case Up up -> well.test(up.service());
-            case All all -> all.parts().stream().allMatch(part -> part.holds(well));
-            case Any any -> any.parts().stream().anyMatch(part -> part.holds(well));
-            case Not not -> !not.part().holds(well);
+            case Up up -> isUp.test(up.service());
+            case All all -> all.parts().stream().allMatch(part -> part.holds(isUp));
+            case Any any -> any.parts().stream().anyMatch(part -> part.holds(isUp));
+            case Not not -> !not.part().holds(isUp);
             case Constant constant -> constant.holds();
         };
     }

@@ -1,10 +1,10 @@
 package io.aplomb.monitoring.model;
 
-/** Global settings of a mon.cf. Directories are kept as written, separated by colons, and are empty if not set. @param places file and directory locations @param randomStartMs window over which the first checks are spread, or -1 if not set @param mostProcesses maximum number of concurrent monitors, or 0 for no limit @param historyLength number of alerts and failures kept for display @param startupAlertsOnReset whether a reload triggers the startup alerts @param excluded the period in which no checks run @param facility the syslog facility @param traps the listener for traps */
+/** Global settings of a mon.cf. Directories are kept as written, separated by colons, and are empty if not set. @param locations file and directory locations @param randomStartMs window over which the first checks are spread, or -1 if not set @param maxProcesses maximum number of concurrent monitors, or 0 for no limit @param historyLength number of alerts and failures kept for display @param startupAlertsOnReset whether a reload triggers the startup alerts @param excluded the period in which no checks run @param facility the syslog facility @param traps the listener for traps */
 public record MonitorSettings(
-        Places places,
+        Locations locations,
         long randomStartMs,
-        int mostProcesses,
+        int maxProcesses,
         int historyLength,
         boolean startupAlertsOnReset,
         TimePeriod excluded,
@@ -12,7 +12,7 @@ public record MonitorSettings(
         Traps traps) {
 
     /** File and directory locations. @param downtimeLog file to which finished outages are logged, or empty for none */
-    public record Places(
+    public record Locations(
             String base,
             String configuration,
             String monitors,

@@ -47,7 +47,7 @@ public record TimePeriod(String text, List<Part> parts) {
         }
 
         /** Returns whether the name is the scale's short or long name. */
-        public boolean isCalled(String name) {
+        public boolean hasName(String name) {
             return name.equals(code) || name.equals(longName);
         }
 

@@ -4,7 +4,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.monitoring.model.Dependency;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.Service;
-import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Dependencies;
 import io.aplomb.monitoring.model.ServiceName;
 import java.util.HashSet;
 import java.util.List;
@@ -57,14 +57,14 @@ final class CrossChecks {
     }
 
     private void check(Service service) {
-        boolean asked = service.monitor().isPresent();
-        if (asked != service.rhythm().intervalMs() > 0) {
+        boolean hasMonitor = service.monitor().isPresent();
+        if (hasMonitor != service.schedule().intervalMs() > 0) {
             diagnostics.warning(
                     service.position(),
                     0,
                     "%s is never checked, because it has no %s"
-                            .formatted(service.name(), asked ? "interval" : "monitor"),
-                    asked ? "write one, such as: interval 1m" : "add one, or remove interval");
+                            .formatted(service.name(), hasMonitor ? "interval" : "monitor"),
+                    hasMonitor ? "write one, such as: interval 1m" : "add one, or remove interval");
         }
         int hosts = config.hosts(service.name().group()).size();
         if (service.objective().hosts() > hosts) {
@@ -74,12 +74,12 @@ final class CrossChecks {
                     "%s needs %d hosts, and has %d"
                             .formatted(service.name(), service.objective().hosts(), hosts));
         }
-        List<Function<Needs, Optional<Dependency>>> sorts =
-                List.of(Needs::alerts, Needs::monitor, Needs::hosts);
-        sorts.forEach(
-                sort -> {
-                    unknown(service, sort);
-                    if (goesRound(service.name(), service.name(), sort, new HashSet<>())) {
+        List<Function<Dependencies, Optional<Dependency>>> kinds =
+                List.of(Dependencies::alerts, Dependencies::monitor, Dependencies::hosts);
+        kinds.forEach(
+                kind -> {
+                    checkDefined(service, kind);
+                    if (reaches(service.name(), service.name(), kind, new HashSet<>())) {
                         diagnostics.error(
                                 service.position(),
                                 0,
@@ -89,8 +89,8 @@ final class CrossChecks {
                 });
     }
 
-    private void unknown(Service service, Function<Needs, Optional<Dependency>> sort) {
-        needed(service, sort)
+    private void checkDefined(Service service, Function<Dependencies, Optional<Dependency>> kind) {
+        dependenciesOf(service, kind)
                 .filter(each -> config.service(each).isEmpty())
                 .forEach(
                         each ->
@@ -106,21 +106,21 @@ final class CrossChecks {
                                                         .toList())));
     }
 
-    private static Stream<ServiceName> needed(
-            Service service, Function<Needs, Optional<Dependency>> sort) {
-        return sort.apply(service.needs()).stream().flatMap(Dependency::services);
+    private static Stream<ServiceName> dependenciesOf(
+            Service service, Function<Dependencies, Optional<Dependency>> kind) {
+        return kind.apply(service.dependencies()).stream().flatMap(Dependency::services);
     }
 
-    private boolean goesRound(
+    private boolean reaches(
             ServiceName from,
             ServiceName to,
-            Function<Needs, Optional<Dependency>> sort,
+            Function<Dependencies, Optional<Dependency>> kind,
             Set<ServiceName> seen) {
         return config.service(from).stream()
-                .flatMap(each -> needed(each, sort))
+                .flatMap(each -> dependenciesOf(each, kind))
                 .anyMatch(
                         each ->
                                 each.equals(to)
-                                        || (seen.add(each) && goesRound(each, to, sort, seen)));
+                                        || (seen.add(each) && reaches(each, to, kind, seen)));
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.mon;
 
 import io.aplomb.base.Diagnostic;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.Dependency;
 import io.aplomb.monitoring.model.ServiceName;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class DependencyReader {
     private static final String SELF = "SELF";
 
     /** Nesting limit that protects the stack. */
-    private static final int MOST_DEPTH = 50;
+    private static final int MAX_DEPTH = 50;
 
     private final LogicalLine line;
     private final String group;
@@ -29,7 +29,7 @@ final class DependencyReader {
     private int tokenAt;
     private int depth;
 
-    private DependencyReader(LogicalLine line, int from, String group) throws Refusal {
+    private DependencyReader(LogicalLine line, int from, String group) throws InvalidLineException {
         this.line = line;
         this.group = group;
         this.from = from;
@@ -37,8 +37,8 @@ final class DependencyReader {
         advance();
     }
 
-    /** Parses the rest of a line. @param group the group that {@code SELF} denotes @throws Refusal if the expression is invalid */
-    static Dependency read(LogicalLine line, int from, String group) throws Refusal {
+    /** Parses the rest of a line. @param group the group that {@code SELF} denotes @throws InvalidLineException if the expression is invalid */
+    static Dependency read(LogicalLine line, int from, String group) throws InvalidLineException {
         DependencyReader reader = new DependencyReader(line, from, group);
         if (reader.token.isEmpty()) {
             throw reader.refusal("the dependency expression is empty");
@@ -50,7 +50,7 @@ final class DependencyReader {
         return whole;
     }
 
-    private void advance() throws Refusal {
+    private void advance() throws InvalidLineException {
         if (matcher.lookingAt()) {
             int which = 1;
             while (matcher.group(which) == null) {
@@ -72,7 +72,7 @@ final class DependencyReader {
         return token.equals(sign) || token.equals(word);
     }
 
-    private Dependency any() throws Refusal {
+    private Dependency any() throws InvalidLineException {
         List<Dependency> parts = new ArrayList<>();
         parts.add(all());
         while (isAt("||", "or")) {
@@ -83,7 +83,7 @@ final class DependencyReader {
     }
 
     /** Parses a conjunction. Services listed without an operator are all required. */
-    private Dependency all() throws Refusal {
+    private Dependency all() throws InvalidLineException {
         List<Dependency> parts = new ArrayList<>();
         parts.add(one());
         while (isAt("&&", "and") || token.indexOf(':') > 0) {
@@ -95,8 +95,8 @@ final class DependencyReader {
         return parts.size() == 1 ? parts.getFirst() : new Dependency.All(parts);
     }
 
-    private Dependency one() throws Refusal {
-        if (++depth > MOST_DEPTH) {
+    private Dependency one() throws InvalidLineException {
+        if (++depth > MAX_DEPTH) {
             throw refusal("too many parentheses");
         }
         String first = token;
@@ -127,10 +127,10 @@ final class DependencyReader {
         return part;
     }
 
-    private Refusal refusal(String message) {
-        return new Refusal(
+    private InvalidLineException refusal(String message) {
+        return new InvalidLineException(
                 Diagnostic.error(line.position(Math.max(tokenAt, from)), message)
-                        .suggesting(
+                        .withSuggestion(
                                 "write services as GROUP:SERVICE or SELF:SERVICE, between them &&"
                                         + " or ||"));
     }

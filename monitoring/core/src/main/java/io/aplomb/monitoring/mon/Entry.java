@@ -3,8 +3,8 @@ package io.aplomb.monitoring.mon;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.monitoring.model.AlertPeriod.ExitRange;
 import io.aplomb.monitoring.model.Service.Invocation;
 import java.util.List;
@@ -38,13 +38,13 @@ record Entry(LogicalLine line, String name, int valueAt) {
         return line.position(0);
     }
 
-    List<Word> words() throws Refusal {
-        return Words.of(line, valueAt);
+    List<ConfigToken> tokens() throws InvalidLineException {
+        return MonTokenizer.of(line, valueAt);
     }
 
     /** Returns an error located at the value. */
-    Refusal refusal(String message, String advice) {
-        return new Refusal(
+    InvalidLineException refusal(String message, String advice) {
+        return new InvalidLineException(
                 new Diagnostic(
                         Severity.ERROR,
                         line.position(valueAt),
@@ -54,11 +54,11 @@ record Entry(LogicalLine line, String name, int valueAt) {
                         advice));
     }
 
-    long timeMs() throws Refusal {
+    long timeMs() throws InvalidLineException {
         return timeMs(value().strip());
     }
 
-    long timeMs(String text) throws Refusal {
+    long timeMs(String text) throws InvalidLineException {
         return TimeValue.ms(text)
                 .orElseThrow(
                         () ->
@@ -68,7 +68,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
                                                 + " 1.5h"));
     }
 
-    int number() throws Refusal {
+    int number() throws InvalidLineException {
         String text = value().strip();
         if (!text.matches("\\d{1,9}")) {
             throw refusal("%s: '%s' is not a number".formatted(name, text), "write it in digits");
@@ -77,7 +77,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
     }
 
     /** Parses a boolean such as {@code 1}, {@code yes} or {@code no}. An empty value means true. */
-    boolean flag() throws Refusal {
+    boolean flag() throws InvalidLineException {
         return switch (value().strip().toLowerCase(Locale.ROOT)) {
             case "", "1", "y", "yes", "true", "on" -> true;
             case "0", "n", "no", "false", "off" -> false;
@@ -85,7 +85,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
         };
     }
 
-    ExitRange exits(String text) throws Refusal {
+    ExitRange exits(String text) throws InvalidLineException {
         Matcher matcher = EXITS.matcher(text);
         if (!matcher.matches()) {
             throw refusal(
@@ -97,7 +97,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
     }
 
     /** Parses the {@code exit=} option of an alert, if present. */
-    Optional<ExitRange> exitOption() throws Refusal {
+    Optional<ExitRange> exitOption() throws InvalidLineException {
         Matcher matcher = EXIT_OPTION.matcher(value());
         return matcher.lookingAt() ? Optional.of(exits(matcher.group(1))) : Optional.empty();
     }
@@ -108,9 +108,9 @@ record Entry(LogicalLine line, String name, int valueAt) {
     }
 
     /** Parses a program and its arguments. */
-    Invocation invocation() throws Refusal {
-        List<Word> words = words();
-        if (words.isEmpty()) {
+    Invocation invocation() throws InvalidLineException {
+        List<ConfigToken> tokens = tokens();
+        if (tokens.isEmpty()) {
             throw refusal(
                     "%s: the program is missing".formatted(name),
                     "write its name, such as "
@@ -118,11 +118,11 @@ record Entry(LogicalLine line, String name, int valueAt) {
                                     ? "fping.monitor"
                                     : "mail.alert admin@example.org"));
         }
-        boolean alone = words.size() > 1 && words.getLast().is(NO_HOSTS);
+        boolean withoutHosts = tokens.size() > 1 && tokens.getLast().is(NO_HOSTS);
         return new Invocation(
-                words.getFirst().text(),
-                words.subList(1, words.size() - (alone ? 1 : 0)).stream().map(Word::text).toList(),
-                !alone,
-                words.getFirst().position());
+                tokens.getFirst().text(),
+                tokens.subList(1, tokens.size() - (withoutHosts ? 1 : 0)).stream().map(ConfigToken::text).toList(),
+                !withoutHosts,
+                tokens.getFirst().position());
     }
 }

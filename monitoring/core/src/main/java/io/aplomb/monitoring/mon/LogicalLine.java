@@ -12,15 +12,15 @@ record LogicalLine(String text, List<Piece> pieces) {
 
     /** Returns the source position of the character at the offset. */
     SourcePosition position(int offset) {
-        Piece home = pieces.getFirst();
+        Piece containing = pieces.getFirst();
         for (Piece piece : pieces) {
             if (piece.offset() <= offset) {
-                home = piece;
+                containing = piece;
             }
         }
-        SourcePosition start = home.position();
+        SourcePosition start = containing.position();
         return new SourcePosition(
-                start.file(), start.line(), start.column() + offset - home.offset());
+                start.file(), start.line(), start.column() + offset - containing.offset());
     }
 
     /** Returns the logical lines of a file, including blank ones. */
@@ -35,10 +35,10 @@ record LogicalLine(String text, List<Piece> pieces) {
                 continue;
             }
             String rest = line.substring(from).stripTrailing();
-            boolean goesOn = rest.endsWith("\\");
+            boolean continued = rest.endsWith("\\");
             pieces.add(new Piece(text.length(), new SourcePosition(file, i + 1, from + 1)));
-            text.append(rest, 0, goesOn ? rest.length() - 1 : rest.length());
-            if (!goesOn) {
+            text.append(rest, 0, continued ? rest.length() - 1 : rest.length());
+            if (!continued) {
                 all.add(new LogicalLine(text.toString(), List.copyOf(pieces)));
                 text.setLength(0);
                 pieces.clear();

@@ -4,7 +4,7 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.Status;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.ServiceName;
@@ -46,35 +46,35 @@ public final class MonFile {
     private MonFile() {}
 
     /** Result of parsing. @param config empty if there are errors */
-    public record Read(Optional<MonitorConfig> config, List<Diagnostic> diagnostics) {
-        public Read {
+    public record Result(Optional<MonitorConfig> config, List<Diagnostic> diagnostics) {
+        public Result {
             diagnostics = List.copyOf(diagnostics);
         }
     }
 
     /** Parses a configuration. @param file the file name to use in messages */
-    public static Read read(String file, String text) {
+    public static Result read(String file, String text) {
         MonFile reader = new MonFile();
         List<String> lines = text.lines().toList();
         reader.diagnostics.source(file, lines);
-        LogicalLine.of(file, lines).forEach(reader::take);
-        reader.watches.forEach(reader::nameHost);
+        LogicalLine.of(file, lines).forEach(reader::processLine);
+        reader.watches.forEach(reader::defaultToHost);
         MonitorConfig config =
                 new MonitorConfig(
                         reader.settings.settings(),
                         reader.groups,
                         reader.services.values().stream().map(ServiceDraft::service).toList());
         CrossChecks.check(config, reader.watches, reader.groupLines, reader.diagnostics);
-        return new Read(
+        return new Result(
                 reader.diagnostics.hasErrors() ? Optional.empty() : Optional.of(config),
                 reader.diagnostics.all());
     }
 
     /** Treats a watch without a hostgroup as a single host, as Mon does. Services that only receive traps need no host. */
-    private void nameHost(String watched, LogicalLine line) {
+    private void defaultToHost(String watched, LogicalLine line) {
         if (groups.putIfAbsent(watched, List.of(watched)) == null
                 && services.values().stream()
-                        .anyMatch(each -> each.isAsked() && each.name().group().equals(watched))) {
+                        .anyMatch(each -> each.hasMonitor() && each.name().group().equals(watched))) {
             diagnostics.notice(
                     line.position(0),
                     line.text().length(),
@@ -82,72 +82,72 @@ public final class MonFile {
         }
     }
 
-    private void take(LogicalLine line) {
+    private void processLine(LogicalLine line) {
         try {
             if (line.text().isEmpty()) {
                 record = null;
                 service = null;
             } else {
-                say(line);
+                parseLine(line);
             }
-        } catch (Refusal refusal) {
+        } catch (InvalidLineException refusal) {
             if (refusal.diagnostic() != null) {
                 diagnostics.add(refusal.diagnostic());
             }
         }
     }
 
-    private void say(LogicalLine line) throws Refusal {
+    private void parseLine(LogicalLine line) throws InvalidLineException {
         boolean watching = "watch".equals(record);
         Matcher variable = VARIABLE.matcher(line.text());
         if (!watching && variable.matches()) {
             Entry entry = new Entry(line, variable.group(1), variable.start(2));
-            if (isEffective(known(entry, Scope.VARIABLE))) {
-                settings.take(entry);
+            if (isEffective(lookUp(entry, Scope.VARIABLE))) {
+                settings.apply(entry);
             }
             return;
         }
         Entry entry = Entry.of(line);
-        Optional<Directive> begins = DirectiveTable.find(Scope.RECORD, entry.name());
-        if (begins.isPresent() && !entry.value().isEmpty()) {
-            begin(entry, begins.get());
+        Optional<Directive> recordDirective = DirectiveTable.find(Scope.RECORD, entry.name());
+        if (recordDirective.isPresent() && !entry.value().isEmpty()) {
+            beginRecord(entry, recordDirective.get());
         } else if ("hostgroup".equals(record)) {
             addHosts(entry.line().text());
         } else if (watching) {
             watch(entry);
         } else if (record == null) {
-            throw stray(entry);
+            throw outsideRecord(entry);
         }
     }
 
     /** Returns an error for a line outside a record. Mon silently ignores such lines, losing their settings. */
-    private static Refusal stray(Entry entry) {
-        boolean cut =
+    private static InvalidLineException outsideRecord(Entry entry) {
+        boolean belongsInWatch =
                 DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()
                         || DirectiveTable.find(Scope.PERIOD, entry.name()).isPresent();
         return refusal(
                 entry,
                 "'%s' is outside a record".formatted(entry.name()),
-                cut
+                belongsInWatch
                         ? "a blank line ended the preceding watch: remove that line"
                         : "a line begins with hostgroup, watch, or a variable and '='");
     }
 
-    private void begin(Entry entry, Directive directive) throws Refusal {
+    private void beginRecord(Entry entry, Directive directive) throws InvalidLineException {
         record = entry.name();
         service = null;
-        said(entry, directive);
-        String[] words = entry.value().split("\\s+");
-        if (!words[0].matches(TAG)) {
+        reportStatus(entry, directive);
+        String[] tokens = entry.value().split("\\s+");
+        if (!tokens[0].matches(TAG)) {
             throw entry.refusal(
-                    "'%s' is not a valid group name".formatted(words[0]),
+                    "'%s' is not a valid group name".formatted(tokens[0]),
                     "names have letters, digits, '.', '-' and '_'");
         }
-        group = words[0];
+        group = tokens[0];
         if (record.equals("hostgroup")) {
             groups.put(group, new ArrayList<>());
             groupLines.put(group, entry.line());
-            addHosts(entry.value().substring(words[0].length()));
+            addHosts(entry.value().substring(tokens[0].length()));
         } else if (record.equals("watch")) {
             if (watches.putIfAbsent(group, entry.line()) != null) {
                 throw entry.refusal(
@@ -165,7 +165,7 @@ public final class MonFile {
         }
     }
 
-    private void watch(Entry entry) throws Refusal {
+    private void watch(Entry entry) throws InvalidLineException {
         if (entry.name().equals("service")) {
             beginService(entry);
             return;
@@ -186,15 +186,15 @@ public final class MonFile {
         } else if (entry.name().equals("period")) {
             beginPeriod(entry, current);
         } else if (current.period().isPresent()) {
-            if (isEffective(known(entry, Scope.PERIOD))) {
-                current.period().get().take(entry, current.intervalMs());
+            if (isEffective(lookUp(entry, Scope.PERIOD))) {
+                current.period().get().apply(entry, current.intervalMs());
             }
-        } else if (isEffective(known(entry, Scope.SERVICE))) {
-            current.take(entry);
+        } else if (isEffective(lookUp(entry, Scope.SERVICE))) {
+            current.apply(entry);
         }
     }
 
-    private void beginService(Entry entry) throws Refusal {
+    private void beginService(Entry entry) throws InvalidLineException {
         String name = entry.value().strip();
         if (!name.matches(TAG)) {
             throw entry.refusal(
@@ -211,13 +211,13 @@ public final class MonFile {
         }
     }
 
-    private static void beginPeriod(Entry entry, ServiceDraft service) throws Refusal {
+    private static void beginPeriod(Entry entry, ServiceDraft service) throws InvalidLineException {
         Matcher label = LABEL.matcher(entry.value());
         boolean labelled = label.lookingAt();
         int at = entry.valueAt() + (labelled ? label.end() : 0);
         TimePeriod when = TimePeriodReader.read(entry.line(), at);
         String name = labelled ? label.group(1) : entry.value();
-        if (!service.begin(new PeriodDraft(name, when))) {
+        if (!service.beginPeriod(new PeriodDraft(name, when))) {
             throw entry.refusal(
                     "the service already has a period '%s'".formatted(name),
                     "give one of them a label, as in: period SECOND: " + when.text());
@@ -225,10 +225,10 @@ public final class MonFile {
     }
 
     /** Looks up a directive. Rejects an unknown one and suggests the closest. */
-    private Directive known(Entry entry, Scope scope) throws Refusal {
+    private Directive lookUp(Entry entry, Scope scope) throws InvalidLineException {
         Optional<Directive> directive = DirectiveTable.find(scope, entry.name());
         if (directive.isPresent()) {
-            said(entry, directive.get());
+            reportStatus(entry, directive.get());
             return directive.get();
         }
         if (scope == Scope.PERIOD && DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()) {
@@ -253,7 +253,7 @@ public final class MonFile {
     }
 
     /** Reports a directive that is unsupported or has no effect. */
-    private void said(Entry entry, Directive directive) throws Refusal {
+    private void reportStatus(Entry entry, Directive directive) throws InvalidLineException {
         if (directive.status() == Status.REFUSED) {
             throw refusal(entry, "'%s' is not supported".formatted(entry.name()), directive.note());
         }
@@ -270,8 +270,8 @@ public final class MonFile {
     }
 
     /** Returns an error located at the directive. */
-    private static Refusal refusal(Entry entry, String message, String advice) {
-        return new Refusal(
+    private static InvalidLineException refusal(Entry entry, String message, String advice) {
+        return new InvalidLineException(
                 new Diagnostic(
                         Severity.ERROR,
                         entry.position(),

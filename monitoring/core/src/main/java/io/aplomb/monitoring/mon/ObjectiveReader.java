@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.mon;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.Service.Objective;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -29,13 +29,13 @@ final class ObjectiveReader {
                     Map.entry("mysql", "database"),
                     Map.entry("postgresql", "database"));
 
-    private static final String OTHERS = "application";
+    private static final String DEFAULT_LAYER = "application";
 
     private String layer = "";
     private double target;
     private int hosts;
 
-    void take(String variable, String value, Entry entry) throws Refusal {
+    void apply(String variable, String value, Entry entry) throws InvalidLineException {
         switch (variable) {
             case TARGET -> target = target(value, entry);
             case LAYER -> layer = value.strip();
@@ -57,7 +57,7 @@ final class ObjectiveReader {
         }
     }
 
-    private static double target(String value, Entry entry) throws Refusal {
+    private static double target(String value, Entry entry) throws InvalidLineException {
         String number = value.strip().replace("%", "").strip().replace(',', '.');
         if (number.matches("\\d{1,2}(\\.\\d{1,9})?")) {
             double share = new BigDecimal(number).divide(PERCENT).doubleValue();
@@ -73,6 +73,6 @@ final class ObjectiveReader {
     Objective objective(String monitor) {
         String kind = monitor.replaceAll("^aplomb:|^.*/|\\.monitor$", "");
         return new Objective(
-                layer.isEmpty() ? LAYERS.getOrDefault(kind, OTHERS) : layer, target, hosts);
+                layer.isEmpty() ? LAYERS.getOrDefault(kind, DEFAULT_LAYER) : layer, target, hosts);
     }
 }

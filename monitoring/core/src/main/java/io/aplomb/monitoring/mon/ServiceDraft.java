@@ -1,14 +1,14 @@
 package io.aplomb.monitoring.mon;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.AlertPeriod;
 import io.aplomb.monitoring.model.Dependency;
 import io.aplomb.monitoring.model.Service;
 import io.aplomb.monitoring.model.Service.Invocation;
-import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Dependencies;
 import io.aplomb.monitoring.model.Service.Objective;
-import io.aplomb.monitoring.model.Service.Rhythm;
+import io.aplomb.monitoring.model.Service.Schedule;
 import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.model.TimePeriod;
 import java.util.ArrayList;
@@ -64,13 +64,13 @@ final class ServiceDraft {
     }
 
     /** Applies a {@code NAME=value} line. */
-    void environment(String variable, String value, Entry entry) throws Refusal {
+    void environment(String variable, String value, Entry entry) throws InvalidLineException {
         environment.put(variable, value);
-        objective.take(variable, value, entry);
+        objective.apply(variable, value, entry);
     }
 
     /** Applies a directive that precedes the periods. */
-    void take(Entry entry) throws Refusal {
+    void apply(Entry entry) throws InvalidLineException {
         switch (entry.name()) {
             case "interval" -> intervalMs = entry.timeMs();
             case "failure_interval" -> failureIntervalMs = entry.timeMs();
@@ -82,7 +82,7 @@ final class ServiceDraft {
             case "allow_empty_group" -> allowEmptyGroup = true;
             case "description" -> description = entry.value().strip();
             case "unack_summary" -> unackSummary = entry.flag();
-            case "exclude_hosts" -> entry.words().forEach(host -> excludedHosts.add(host.text()));
+            case "exclude_hosts" -> entry.tokens().forEach(host -> excludedHosts.add(host.text()));
             case "exclude_period" ->
                     excluded = TimePeriodReader.read(entry.line(), entry.valueAt());
             case "dep_behavior" -> dependencyBehaviour = behaviour(entry);
@@ -96,7 +96,7 @@ final class ServiceDraft {
     }
 
     /** Parses {@code dep_behavior}: {@code a}, {@code m} or {@code hm}. */
-    static String behaviour(Entry entry) throws Refusal {
+    static String behaviour(Entry entry) throws InvalidLineException {
         String value = entry.value().strip();
         if (!value.equals("a") && !value.equals("m") && !value.equals("hm")) {
             throw entry.refusal(
@@ -106,12 +106,12 @@ final class ServiceDraft {
         return value;
     }
 
-    private Dependency dependency(Entry entry) throws Refusal {
+    private Dependency dependency(Entry entry) throws InvalidLineException {
         return DependencyReader.read(entry.line(), entry.valueAt(), name.group());
     }
 
     /** Starts a period. Returns false if its label is already in use. */
-    boolean begin(PeriodDraft period) {
+    boolean beginPeriod(PeriodDraft period) {
         boolean taken = periods.stream().anyMatch(each -> each.label().equals(period.label()));
         periods.add(period);
         return !taken;
@@ -122,7 +122,7 @@ final class ServiceDraft {
         return periods.isEmpty() ? Optional.empty() : Optional.of(periods.getLast());
     }
 
-    boolean isAsked() {
+    boolean hasMonitor() {
         return monitor != null;
     }
 
@@ -130,8 +130,8 @@ final class ServiceDraft {
         return intervalMs;
     }
 
-    private Needs needs() {
-        return new Needs(
+    private Dependencies dependencies() {
+        return new Dependencies(
                 dependency("a", alertDepend),
                 dependency("m", monitorDepend),
                 dependency("hm", hostDepend),
@@ -152,11 +152,11 @@ final class ServiceDraft {
                 description,
                 environment,
                 Optional.ofNullable(monitor),
-                new Rhythm(intervalMs, failureIntervalMs, skewMs, trapTimeoutMs, trapDurationMs),
+                new Schedule(intervalMs, failureIntervalMs, skewMs, trapTimeoutMs, trapDurationMs),
                 excludedHosts,
                 allowEmptyGroup,
                 excluded,
-                needs(),
+                dependencies(),
                 unackSummary,
                 Optional.ofNullable(redistribute),
                 all,

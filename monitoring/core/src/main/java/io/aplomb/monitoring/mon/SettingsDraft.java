@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.mon;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.MonitorSettings;
-import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.model.MonitorSettings.Locations;
 import io.aplomb.monitoring.model.MonitorSettings.Traps;
 import io.aplomb.monitoring.model.TimePeriod;
 import java.util.HashMap;
@@ -12,12 +12,12 @@ import java.util.Map;
 final class SettingsDraft {
 
     private static final int HISTORY_LENGTH = 100;
-    private static final int LARGEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final String DOWNTIME_LOG = "downtime.log";
 
     private final Map<String, String> texts = new HashMap<>();
     private long randomStartMs = -1;
-    private int mostProcesses;
+    private int maxProcesses;
     private int historyLength = HISTORY_LENGTH;
     private int trapPort;
     private boolean startupAlertsOnReset;
@@ -29,10 +29,10 @@ final class SettingsDraft {
         return defaults;
     }
 
-    void take(Entry entry) throws Refusal {
+    void apply(Entry entry) throws InvalidLineException {
         switch (entry.name()) {
             case "randstart" -> randomStartMs = entry.timeMs();
-            case "maxprocs" -> mostProcesses = entry.number();
+            case "maxprocs" -> maxProcesses = entry.number();
             case "histlength" -> historyLength = entry.number();
             case "trapport" -> trapPort = port(entry);
             case "startupalerts_on_reset" -> startupAlertsOnReset = entry.flag();
@@ -61,9 +61,9 @@ final class SettingsDraft {
         }
     }
 
-    private static int port(Entry entry) throws Refusal {
+    private static int port(Entry entry) throws InvalidLineException {
         int port = entry.number();
-        if (port < 1 || port > LARGEST_PORT) {
+        if (port < 1 || port > MAX_PORT) {
             throw entry.refusal("%d is not a valid port".formatted(port), "ports go from 1 to 65535");
         }
         return port;
@@ -76,7 +76,7 @@ final class SettingsDraft {
     MonitorSettings settings() {
         String log = text("dtlogfile");
         return new MonitorSettings(
-                new Places(
+                new Locations(
                         text("basedir"),
                         text("cfbasedir"),
                         text("mondir"),
@@ -87,7 +87,7 @@ final class SettingsDraft {
                         text("pidfile"),
                         !downtimeLogged ? "" : log.isEmpty() ? DOWNTIME_LOG : log),
                 randomStartMs,
-                mostProcesses,
+                maxProcesses,
                 historyLength,
                 startupAlertsOnReset,
                 excluded,

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.mon;
 
 import io.aplomb.base.Diagnostic;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.monitoring.model.TimePeriod.Part;
 import io.aplomb.monitoring.model.TimePeriod.Range;
@@ -40,12 +40,12 @@ final class TimePeriodReader {
         this.from = from;
     }
 
-    /** Parses the rest of a line. @throws Refusal if Mon would consider it malformed */
-    static TimePeriod read(LogicalLine line, int from) throws Refusal {
+    /** Parses the rest of a line. @throws InvalidLineException if Mon would consider it malformed */
+    static TimePeriod read(LogicalLine line, int from) throws InvalidLineException {
         return new TimePeriodReader(line, from).read();
     }
 
-    private TimePeriod read() throws Refusal {
+    private TimePeriod read() throws InvalidLineException {
         String written = line.text().substring(from);
         String text = written.toLowerCase(Locale.ROOT);
         if (text.isBlank()) {
@@ -55,17 +55,17 @@ final class TimePeriodReader {
             return TimePeriod.NEVER;
         }
         List<Part> parts = new ArrayList<>();
-        int begin = 0;
-        while (begin <= text.length()) {
-            int comma = text.indexOf(',', begin);
+        int start = 0;
+        while (start <= text.length()) {
+            int comma = text.indexOf(',', start);
             int end = comma < 0 ? text.length() : comma;
-            parts.add(part(text.substring(begin, end), begin));
-            begin = end + 1;
+            parts.add(part(text.substring(start, end), start));
+            start = end + 1;
         }
         return new TimePeriod(written, parts);
     }
 
-    private Part part(String text, int offset) throws Refusal {
+    private Part part(String text, int offset) throws InvalidLineException {
         Map<Scale, List<Range>> ranges = new EnumMap<>(Scale.class);
         Matcher matcher = SCALE.matcher(text);
         int at = 0;
@@ -77,7 +77,7 @@ final class TimePeriodReader {
             int nameAt = offset + matcher.start(1);
             Scale scale =
                     Arrays.stream(Scale.values())
-                            .filter(each -> each.isCalled(name))
+                            .filter(each -> each.hasName(name))
                             .findFirst()
                             .orElseThrow(
                                     () ->
@@ -93,7 +93,7 @@ final class TimePeriodReader {
         return new Part(ranges);
     }
 
-    private List<Range> ranges(Scale scale, String text, int offset) throws Refusal {
+    private List<Range> ranges(Scale scale, String text, int offset) throws InvalidLineException {
         List<Range> ranges = new ArrayList<>();
         String joined = text.replaceAll("\\s*-\\s*", "-").strip();
         for (String each : joined.isEmpty() ? new String[0] : joined.split("\\s+")) {
@@ -106,7 +106,7 @@ final class TimePeriodReader {
         return ranges;
     }
 
-    private int number(Scale scale, String word, int offset) throws Refusal {
+    private int number(Scale scale, String word, int offset) throws InvalidLineException {
         Optional<Integer> number =
                 switch (scale) {
                     case MONTH -> named(word, MONTHS);
@@ -154,8 +154,8 @@ final class TimePeriodReader {
                 .map(year -> year < CENTURY ? THIS_CENTURY + year : year < FIRST_YEAR ? -1 : year);
     }
 
-    private Refusal refusal(int offset, String message, String advice) {
-        return new Refusal(
-                Diagnostic.error(line.position(from + offset), message).suggesting(advice));
+    private InvalidLineException refusal(int offset, String message, String advice) {
+        return new InvalidLineException(
+                Diagnostic.error(line.position(from + offset), message).withSuggestion(advice));
     }
 }

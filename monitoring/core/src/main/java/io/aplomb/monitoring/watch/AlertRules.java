@@ -4,9 +4,9 @@ import io.aplomb.monitoring.model.AlertPeriod;
 import io.aplomb.monitoring.model.AlertPeriod.After;
 import io.aplomb.monitoring.model.AlertPeriod.Alert;
 import io.aplomb.monitoring.model.AlertPeriod.Every;
-import io.aplomb.monitoring.model.AlertPeriod.Occasion;
+import io.aplomb.monitoring.model.AlertPeriod.Trigger;
 import io.aplomb.monitoring.model.Service.Invocation;
-import io.aplomb.monitoring.watch.Remembered.Told;
+import io.aplomb.monitoring.watch.PersistentServiceState.AlertHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,73 +15,73 @@ import org.jspecify.annotations.Nullable;
 /** Implementation of the "Alert decision logic" section of mon(8). Selects the alerts to run for an event and records them in the service's state. */
 final class AlertRules {
 
-    private final Live live;
+    private final ServiceState state;
     private final List<String> hosts;
     private final Now now;
     private final long nowMs;
 
     /** Creates the rules for one service at one instant. @param hosts the group's hosts, excluding disabled ones */
-    AlertRules(Live live, List<String> hosts, Now now) {
-        this.live = live;
+    AlertRules(ServiceState state, List<String> hosts, Now now) {
+        this.state = state;
         this.hosts = hosts;
         this.now = now;
         this.nowMs = now.ms();
     }
 
     /** Event that may trigger alerts. @param kind the alert type, such as {@code failure}, {@code trap} or {@code up} @param flag the command-line flag that passes the type to the alert program @param exit the monitor's exit status, or null if there is none @param text the standard input for the alert program */
-    record Occurrence(
-            Occasion occasion, String kind, String flag, @Nullable Integer exit, String text) {
+    record MonitorEvent(
+            Trigger trigger, String kind, String flag, @Nullable Integer exit, String text) {
 
-        static Occurrence failure(int exit, String output) {
-            return new Occurrence(Occasion.FAILURE, "failure", "", exit, output);
+        static MonitorEvent failure(int exit, String output) {
+            return new MonitorEvent(Trigger.FAILURE, "failure", "", exit, output);
         }
 
-        static Occurrence trap(int exit, String output) {
-            return new Occurrence(Occasion.FAILURE, "trap", "-T", exit, output);
+        static MonitorEvent trap(int exit, String output) {
+            return new MonitorEvent(Trigger.FAILURE, "trap", "-T", exit, output);
         }
 
-        static Occurrence silence(int exit, String output) {
-            return new Occurrence(Occasion.FAILURE, "traptimeout", "-O", exit, output);
+        static MonitorEvent trapTimeout(int exit, String output) {
+            return new MonitorEvent(Trigger.FAILURE, "traptimeout", "-O", exit, output);
         }
 
-        static Occurrence up(String output) {
-            return new Occurrence(Occasion.UP, "up", "-u", 0, output);
+        static MonitorEvent up(String output) {
+            return new MonitorEvent(Trigger.UP, "up", "-u", 0, output);
         }
 
-        static Occurrence startup() {
-            return new Occurrence(Occasion.STARTUP, "startup", "", 0, "");
+        static MonitorEvent startup() {
+            return new MonitorEvent(Trigger.STARTUP, "startup", "", 0, "");
         }
 
-        static Occurrence acknowledged(String comment) {
-            return new Occurrence(Occasion.ACKNOWLEDGED, "ack", "-a", null, comment);
+        static MonitorEvent acknowledged(String comment) {
+            return new MonitorEvent(Trigger.ACKNOWLEDGED, "ack", "-a", null, comment);
         }
 
-        static Occurrence disabled(String author) {
-            return new Occurrence(Occasion.DISABLED, "disable", "-D", null, author);
+        static MonitorEvent disabled(String author) {
+            return new MonitorEvent(Trigger.DISABLED, "disable", "-D", null, author);
         }
 
         /** Returns an event for testing alerts. */
-        static Occurrence test(Occasion occasion, int exit) {
-            Occurrence real =
-                    switch (occasion) {
-                        case FAILURE -> new Occurrence(occasion, "test", "", exit, "");
+        static MonitorEvent test(Trigger trigger, int exit) {
+            MonitorEvent real =
+                    switch (trigger) {
+                        case FAILURE -> new MonitorEvent(trigger, "test", "", exit, "");
                         case UP -> up("");
                         case STARTUP -> startup();
                         case ACKNOWLEDGED -> acknowledged("");
                         case DISABLED -> disabled("");
                     };
-            return new Occurrence(occasion, real.kind, real.flag, exit, "test\ntest detail\n");
+            return new MonitorEvent(trigger, real.kind, real.flag, exit, "test\ntest detail\n");
         }
     }
 
     /** Returns the alerts that are due in all periods, and records them as sent. */
-    List<Effect> tell(Occurrence what) {
+    List<Effect> dueAlerts(MonitorEvent event) {
         List<Effect> calls = new ArrayList<>();
-        for (AlertPeriod period : live.service.periods()) {
-            if (period.when().includes(now.wall()) && isDue(period, what)) {
-                List<Effect> here = calls(period, what);
+        for (AlertPeriod period : state.service.periods()) {
+            if (period.when().includes(now.wall()) && isDue(period, event)) {
+                List<Effect> here = calls(period, event);
                 if (!here.isEmpty()) {
-                    noteTold(period, what);
+                    recordSent(period, event);
                 }
                 calls.addAll(here);
             }
@@ -90,11 +90,11 @@ final class AlertRules {
     }
 
     /** Returns a period's alerts for an event, ignoring rate limits. */
-    List<Effect> calls(AlertPeriod period, Occurrence what) {
+    List<Effect> calls(AlertPeriod period, MonitorEvent event) {
         return period.alerts().stream()
-                .filter(alert -> alert.occasion() == what.occasion())
-                .filter(alert -> isFor(alert, what.exit()))
-                .map(alert -> call(alert.invocation(), what))
+                .filter(alert -> alert.trigger() == event.trigger())
+                .filter(alert -> isFor(alert, event.exit()))
+                .map(alert -> call(alert.invocation(), event))
                 .toList();
     }
 
@@ -103,100 +103,100 @@ final class AlertRules {
                 || alert.exits().get().includes(Objects.requireNonNullElse(exit, 0));
     }
 
-    Effect call(Invocation alert, Occurrence what) {
-        return new Effect.Tell(
-                live.service.name(),
-                what.kind(),
-                what.flag(),
+    Effect call(Invocation alert, MonitorEvent event) {
+        return new Effect.RunAlert(
+                state.service.name(),
+                event.kind(),
+                event.flag(),
                 alert,
                 hosts,
                 nowMs,
-                Variables.ofAlert(live, what.kind(), what.exit()),
-                what.text());
+                MonEnvironment.ofAlert(state, event.kind(), event.exit()),
+                event.text());
     }
 
-    private boolean isDue(AlertPeriod period, Occurrence what) {
-        Told told = live.told(period.label());
-        return switch (what.occasion()) {
-            case FAILURE -> isFailureDue(period, what);
+    private boolean isDue(AlertPeriod period, MonitorEvent event) {
+        AlertHistory history = state.alertHistory(period.label());
+        return switch (event.trigger()) {
+            case FAILURE -> isFailureDue(period, event);
             case UP ->
-                    (period.uncoupled() || told.count() > 0)
-                            && nowMs - live.firstFailureMs >= period.upAfterMs();
-            case ACKNOWLEDGED -> period.uncoupled() || told.count() > 0;
+                    (period.uncoupled() || history.count() > 0)
+                            && nowMs - state.firstFailureMs >= period.upAfterMs();
+            case ACKNOWLEDGED -> period.uncoupled() || history.count() > 0;
             case STARTUP, DISABLED -> true;
         };
     }
 
-    private boolean isFailureDue(AlertPeriod period, Occurrence what) {
-        Told told = live.told(period.label());
+    private boolean isFailureDue(AlertPeriod period, MonitorEvent event) {
+        AlertHistory history = state.alertHistory(period.label());
         if (period.exits().isPresent()
-                && !period.exits().get().includes(Objects.requireNonNullElse(what.exit(), 0))) {
+                && !period.exits().get().includes(Objects.requireNonNullElse(event.exit(), 0))) {
             return false;
         }
-        if (period.limit() > 0 && told.count() >= period.limit()) {
+        if (period.limit() > 0 && history.count() >= period.limit()) {
             return false;
         }
-        return !isRepetition(period.every(), told, what.text()) && isEnough(period);
+        return !isRepetition(period.every(), history, event.text()) && reachedThreshold(period);
     }
 
-    private boolean isRepetition(Every every, Told told, String output) {
-        if (every.ms() == 0 || nowMs - told.lastMs() >= every.ms()) {
+    private boolean isRepetition(Every every, AlertHistory history, String output) {
+        if (every.ms() == 0 || nowMs - history.lastMs() >= every.ms()) {
             return false;
         }
         return switch (every.unless()) {
-            case SUMMARY -> Live.summary(live.failureOutput).equals(Live.summary(output));
-            case DETAIL -> live.failureOutput.equals(output);
+            case SUMMARY -> ServiceState.summary(state.failureOutput).equals(ServiceState.summary(output));
+            case DETAIL -> state.failureOutput.equals(output);
             case RECOVERY, NOTHING -> true;
         };
     }
 
     /** Returns whether the {@code alertafter} threshold has been reached. */
-    private boolean isEnough(AlertPeriod period) {
+    private boolean reachedThreshold(AlertPeriod period) {
         After after = period.after();
         if (after.ms() == 0) {
-            return live.failures >= after.failures();
+            return state.failures >= after.failures();
         }
-        Told told = live.told(period.label());
+        AlertHistory history = state.alertHistory(period.label());
         if (after.failures() == 0) {
-            long since = told.windowMs() == 0 ? nowMs : told.windowMs();
-            note(period, new Told(told.lastMs(), told.count(), since, 0));
+            long since = history.windowMs() == 0 ? nowMs : history.windowMs();
+            store(period, new AlertHistory(history.lastMs(), history.count(), since, 0));
             return nowMs - since > after.ms();
         }
-        boolean within = told.windowMs() > 0 && nowMs - told.windowMs() <= after.ms();
-        int failures = within ? told.failures() + 1 : 1;
-        long since = within ? told.windowMs() : nowMs;
-        note(period, new Told(told.lastMs(), told.count(), since, failures));
+        boolean within = history.windowMs() > 0 && nowMs - history.windowMs() <= after.ms();
+        int failures = within ? history.failures() + 1 : 1;
+        long since = within ? history.windowMs() : nowMs;
+        store(period, new AlertHistory(history.lastMs(), history.count(), since, failures));
         return failures >= after.failures();
     }
 
-    private void note(AlertPeriod period, Told told) {
-        live.told.put(period.label(), told);
+    private void store(AlertPeriod period, AlertHistory history) {
+        state.alertHistories.put(period.label(), history);
     }
 
     /** Records a sent alert. Only failure alerts are counted. */
-    private void noteTold(AlertPeriod period, Occurrence what) {
-        if (what.occasion() == Occasion.FAILURE) {
-            Told told = live.told(period.label());
-            note(period, new Told(nowMs, told.count() + 1, told.windowMs(), told.failures()));
+    private void recordSent(AlertPeriod period, MonitorEvent event) {
+        if (event.trigger() == Trigger.FAILURE) {
+            AlertHistory history = state.alertHistory(period.label());
+            store(period, new AlertHistory(nowMs, history.count() + 1, history.windowMs(), history.failures()));
         }
     }
 
     /** Resets the alert history after a success, so that the next failure starts a new outage. */
-    static void forget(Live live) {
-        for (AlertPeriod period : live.service.periods()) {
-            Told told = live.told(period.label());
-            boolean strict = period.every().unless() == AlertPeriod.News.NOTHING;
-            live.told.put(period.label(), new Told(strict ? told.lastMs() : 0, 0, 0, 0));
+    static void resetHistory(ServiceState state) {
+        for (AlertPeriod period : state.service.periods()) {
+            AlertHistory history = state.alertHistory(period.label());
+            boolean strict = period.every().unless() == AlertPeriod.RepeatCondition.NOTHING;
+            state.alertHistories.put(period.label(), new AlertHistory(strict ? history.lastMs() : 0, 0, 0, 0));
         }
     }
 
     /** Clears the acknowledgement and the thresholds, because a changed summary counts as a new failure. */
-    static void startAnew(Live live) {
-        live.acknowledged = "";
-        live.failures = 1;
-        for (AlertPeriod period : live.service.periods()) {
-            Told told = live.told(period.label());
-            live.told.put(period.label(), new Told(0, told.count(), 0, 0));
+    static void unacknowledge(ServiceState state) {
+        state.acknowledged = "";
+        state.failures = 1;
+        for (AlertPeriod period : state.service.periods()) {
+            AlertHistory history = state.alertHistory(period.label());
+            state.alertHistories.put(period.label(), new AlertHistory(0, history.count(), 0, 0));
         }
     }
 }

@@ -12,20 +12,20 @@ import java.util.Map;
 public sealed interface Effect {
 
     /** Runs a monitor, whose result the caller must report back. @param hosts additional arguments @param environment variables to add to the process's environment */
-    record Ask(
+    record RunMonitor(
             Service service,
             Invocation monitor,
             List<String> hosts,
             Map<String, String> environment)
             implements Effect {
-        public Ask {
+        public RunMonitor {
             hosts = List.copyOf(hosts);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
     }
 
     /** Runs an alert program. @param kind the value of {@code MON_ALERTTYPE} @param flag the command-line flag for that type, or empty @param hosts the group's hosts @param atMs the time in epoch milliseconds @param input the program's standard input, whose first line is the summary */
-    record Tell(
+    record RunAlert(
             ServiceName service,
             String kind,
             String flag,
@@ -35,14 +35,14 @@ public sealed interface Effect {
             Map<String, String> environment,
             String input)
             implements Effect {
-        public Tell {
+        public RunAlert {
             hosts = List.copyOf(hosts);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
     }
 
     /** Records a change in a service's availability. */
-    record Measured(ServiceName service, Presence presence, String summary) implements Effect {}
+    record Measured(ServiceName service, AvailabilityState presence, String summary) implements Effect {}
 
     /** Records a failed check, which may repeat an earlier failure. @param text group, service, epoch second and summary, in Mon's format */
     record Failed(String text) implements Effect {}
@@ -55,5 +55,5 @@ public sealed interface Effect {
     record Log(boolean warning, String text) implements Effect {}
 
     /** Replies to an operator's command. */
-    record Reply(boolean done, String text) implements Effect {}
+    record Reply(boolean success, String text) implements Effect {}
 }

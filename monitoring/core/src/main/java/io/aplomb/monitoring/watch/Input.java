@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.watch;
 
-import io.aplomb.monitoring.model.AlertPeriod.Occasion;
+import io.aplomb.monitoring.model.AlertPeriod.Trigger;
 import io.aplomb.monitoring.model.ServiceName;
 
 /** Event or operator command for the monitoring state machine. */
@@ -10,10 +10,10 @@ public sealed interface Input {
     record Tick() implements Input {}
 
     /** A monitor finished. @param exit its exit status, 0 for success @param output its output, whose first line is the summary */
-    record Answered(ServiceName service, int exit, String output) implements Input {}
+    record MonitorFinished(ServiceName service, int exit, String output) implements Input {}
 
     /** A trap reported the status of a service. */
-    record Trapped(ServiceName service, int status, String output) implements Input {}
+    record TrapReceived(ServiceName service, int status, String output) implements Input {}
 
     /** An operator acknowledges a failure. @param comment the comment, including the operator's name */
     record Acknowledge(ServiceName service, String comment) implements Input {}
@@ -31,7 +31,7 @@ public sealed interface Input {
     record TestMonitor(ServiceName service) implements Input {}
 
     /** Runs the alerts of a period as a test. */
-    record TestAlert(ServiceName service, Occasion occasion, int exit, String period)
+    record TestAlert(ServiceName service, Trigger trigger, int exit, String period)
             implements Input {}
 
     /** Starts or stops all checks and alerts. */

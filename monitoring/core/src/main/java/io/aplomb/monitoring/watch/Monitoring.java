@@ -3,10 +3,10 @@ package io.aplomb.monitoring.watch;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.Service;
 import io.aplomb.monitoring.model.Service.Invocation;
-import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Dependencies;
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.AlertRules.Occurrence;
-import io.aplomb.monitoring.watch.Remembered.Status;
+import io.aplomb.monitoring.watch.AlertRules.MonitorEvent;
+import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,40 +17,40 @@ import org.jspecify.annotations.Nullable;
 public final class Monitoring {
 
     /** Window over which the first checks are spread if {@code randstart} is not set. */
-    private static final long FIRST_QUESTIONS_MS = 5_000;
+    private static final long FIRST_CHECK_WINDOW_MS = 5_000;
 
-    private static final long LOOK_AGAIN_MS = 1_000;
+    private static final long RETRY_DELAY_MS = 1_000;
     private static final long SECOND_MS = 1_000;
     private static final String DEFAULT = "default";
 
-    private final Board board;
-    private final Results results;
-    private final Orders orders;
+    private final ServiceTable table;
+    private final ResultProcessor results;
+    private final MonitorCommandHandler commands;
     private final Random random;
 
-    /** Starts monitoring, or resumes it after a reload or restart. @param memory the previously saved state @param seed the seed for all random choices */
-    public Monitoring(MonitorConfig config, Memory memory, Now now, long seed) {
-        this.board = new Board(config, memory);
-        this.results = new Results(board);
-        this.orders = new Orders(board);
+    /** Starts monitoring, or resumes it after a reload or restart. @param saved the previously saved state @param seed the seed for all random choices */
+    public Monitoring(MonitorConfig config, MonitorState saved, Now now, long seed) {
+        this.table = new ServiceTable(config, saved);
+        this.results = new ResultProcessor(table);
+        this.commands = new MonitorCommandHandler(table);
         this.random = new Random(seed);
         long withinMs = config.settings().randomStartMs();
         for (Service service : config.services()) {
-            Live live = new Live(service, memory.of(service.name()));
+            ServiceState serviceState = new ServiceState(service, saved.of(service.name()));
             long spreadMs =
-                    withinMs >= 0 ? withinMs : Math.min(FIRST_QUESTIONS_MS, live.intervalMs());
-            live.dueMs = now.tickMs() + (spreadMs > 0 ? random.nextLong(spreadMs) : 0);
-            if (service.rhythm().trapTimeoutMs() > 0) {
-                live.silentMs = now.tickMs() + service.rhythm().trapTimeoutMs();
+                    withinMs >= 0 ? withinMs : Math.min(FIRST_CHECK_WINDOW_MS, serviceState.intervalMs());
+            serviceState.dueMs = now.tickMs() + (spreadMs > 0 ? random.nextLong(spreadMs) : 0);
+            if (service.schedule().trapTimeoutMs() > 0) {
+                serviceState.trapDeadlineMs = now.tickMs() + service.schedule().trapTimeoutMs();
             }
-            board.services.put(service.name(), live);
+            table.services.put(service.name(), serviceState);
         }
     }
 
     /** Returns the startup alerts. */
     public List<Effect> startupAlerts(Now now) {
-        board.services.values().forEach(live -> board.tell(live, Occurrence.startup(), now));
-        return board.taken();
+        table.services.values().forEach(serviceState -> table.alert(serviceState, MonitorEvent.startup(), now));
+        return table.drainEffects();
     }
 
     /** Handles an input and returns the resulting effects. */
@@ -59,160 +59,160 @@ public final class Monitoring {
             case Input.Tick _ -> {
                 // Deadlines are processed below for every input.
             }
-            case Input.Answered answer -> answered(answer, now);
-            case Input.Trapped trap -> trapped(trap, now);
-            case Input.Acknowledge order -> orders.acknowledge(order, now);
-            case Input.EnableService order -> orders.enable(order, now);
-            case Input.EnableWatch order -> orders.enable(order, now);
-            case Input.EnableHost order -> orders.enable(order, now);
-            case Input.TestMonitor order -> orders.test(order, now);
-            case Input.TestAlert order -> orders.test(order, now);
-            case Input.Run order -> orders.run(order.running());
+            case Input.MonitorFinished result -> onMonitorFinished(result, now);
+            case Input.TrapReceived trap -> onTrap(trap, now);
+            case Input.Acknowledge command -> commands.acknowledge(command, now);
+            case Input.EnableService command -> commands.enable(command, now);
+            case Input.EnableWatch command -> commands.enable(command, now);
+            case Input.EnableHost command -> commands.enable(command, now);
+            case Input.TestMonitor command -> commands.test(command, now);
+            case Input.TestAlert command -> commands.test(command, now);
+            case Input.Run command -> commands.run(command.running());
         }
-        pass(now);
-        return board.taken();
+        processDeadlines(now);
+        return table.drainEffects();
     }
 
     /** Returns the state to persist. */
-    public Memory memory() {
-        Map<ServiceName, Remembered> all = new LinkedHashMap<>();
-        board.services.forEach((name, live) -> all.put(name, live.remembered()));
-        return new Memory(all, board.switches.hosts(), board.switches.watches());
+    public MonitorState state() {
+        Map<ServiceName, PersistentServiceState> all = new LinkedHashMap<>();
+        table.services.forEach((name, serviceState) -> all.put(name, serviceState.toPersistent()));
+        return new MonitorState(all, table.disabledItems.hosts(), table.disabledItems.watches());
     }
 
     /** Returns whether checks are running. */
     public boolean isRunning() {
-        return board.switches.isRunning();
+        return table.disabledItems.isRunning();
     }
 
     /** Returns the status of all services in file order. */
     public List<ServiceView> views(Now now) {
-        return board.services.values().stream()
-                .map(live -> ServiceView.of(live, board.switches.isDisabled(live), now))
+        return table.services.values().stream()
+                .map(serviceState -> ServiceView.of(serviceState, table.disabledItems.isDisabled(serviceState), now))
                 .toList();
     }
 
     /** Returns the monotonic time at which the next {@link Input.Tick} is due, or Long.MAX_VALUE for never. */
     public long nextMs() {
         long next = Long.MAX_VALUE;
-        if (board.switches.isRunning()) {
-            for (Live live : board.services.values()) {
-                next = Math.min(next, Math.min(live.silentMs, live.trapOverMs));
-                if (isAsked(live)) {
-                    next = Math.min(next, live.dueMs);
+        if (table.disabledItems.isRunning()) {
+            for (ServiceState serviceState : table.services.values()) {
+                next = Math.min(next, Math.min(serviceState.trapDeadlineMs, serviceState.trapExpiryMs));
+                if (isSchedulable(serviceState)) {
+                    next = Math.min(next, serviceState.dueMs);
                 }
             }
         }
         return next;
     }
 
-    private static boolean isAsked(Live live) {
-        return !live.running
-                && live.service.monitor().isPresent()
-                && live.service.rhythm().intervalMs() > 0;
+    private static boolean isSchedulable(ServiceState serviceState) {
+        return !serviceState.running
+                && serviceState.service.monitor().isPresent()
+                && serviceState.service.schedule().intervalMs() > 0;
     }
 
     /** Processes all deadlines that have passed. */
-    private void pass(Now now) {
-        if (!board.switches.isRunning()) {
-            board.services.values().forEach(live -> board.measured(live, Presence.UNKNOWN));
+    private void processDeadlines(Now now) {
+        if (!table.disabledItems.isRunning()) {
+            table.services.values().forEach(serviceState -> table.recordState(serviceState, AvailabilityState.UNKNOWN));
             return;
         }
-        boolean excluded = board.config.settings().excluded().includes(now.wall());
-        for (Live live : board.services.values()) {
-            if (live.silentMs <= now.tickMs()) {
-                fellSilent(live, excluded, now);
+        boolean excluded = table.config.settings().excluded().includes(now.wall());
+        for (ServiceState serviceState : table.services.values()) {
+            if (serviceState.trapDeadlineMs <= now.tickMs()) {
+                onTrapTimeout(serviceState, excluded, now);
             }
-            if (live.trapOverMs <= now.tickMs()) {
-                live.trapOverMs = Long.MAX_VALUE;
-                live.become(Status.OK, now.ms());
-                board.measured(live, Presence.UP);
+            if (serviceState.trapExpiryMs <= now.tickMs()) {
+                serviceState.trapExpiryMs = Long.MAX_VALUE;
+                serviceState.changeStatus(Status.OK, now.ms());
+                table.recordState(serviceState, AvailabilityState.UP);
             }
-            if (isAsked(live) && live.dueMs <= now.tickMs()) {
-                ask(live, excluded, now);
+            if (isSchedulable(serviceState) && serviceState.dueMs <= now.tickMs()) {
+                startCheck(serviceState, excluded, now);
             }
         }
     }
 
-    private void fellSilent(Live live, boolean excluded, Now now) {
-        long timeoutMs = live.service.rhythm().trapTimeoutMs();
-        live.silentMs = now.tickMs() + timeoutMs;
+    private void onTrapTimeout(ServiceState serviceState, boolean excluded, Now now) {
+        long timeoutMs = serviceState.service.schedule().trapTimeoutMs();
+        serviceState.trapDeadlineMs = now.tickMs() + timeoutMs;
         if (!excluded) {
             String text = "trap timeout\ntrap timeout after %ds\n".formatted(timeoutMs / SECOND_MS);
-            results.take(live, Occurrence.silence(1, text), now);
+            results.process(serviceState, MonitorEvent.trapTimeout(1, text), now);
         }
     }
 
-    private void ask(Live live, boolean excluded, Now now) {
-        int most = board.config.settings().mostProcesses();
-        boolean planned = excluded || live.service.excluded().includes(now.wall());
-        boolean held = !planned && !board.holds(live, Needs::monitor, now);
+    private void startCheck(ServiceState serviceState, boolean excluded, Now now) {
+        int maxProcesses = table.config.settings().maxProcesses();
+        boolean planned = excluded || serviceState.service.excluded().includes(now.wall());
+        boolean held = !planned && !table.dependenciesHold(serviceState, Dependencies::monitor, now);
         if (planned || held) {
-            board.measured(live, planned ? Presence.PLANNED : Presence.UNKNOWN);
+            table.recordState(serviceState, planned ? AvailabilityState.PLANNED : AvailabilityState.UNKNOWN);
         }
         if (planned
                 || held
-                || (most > 0
-                        && board.services.values().stream().filter(each -> each.running).count()
-                                >= most)) {
-            live.dueMs = now.tickMs() + LOOK_AGAIN_MS;
+                || (maxProcesses > 0
+                        && table.services.values().stream().filter(each -> each.running).count()
+                                >= maxProcesses)) {
+            serviceState.dueMs = now.tickMs() + RETRY_DELAY_MS;
             return;
         }
-        Invocation monitor = live.service.monitor().orElseThrow();
-        List<String> hosts = monitor.withHosts() ? board.askedHosts(live) : List.of();
-        if (monitor.withHosts() && hosts.isEmpty() && !live.service.allowEmptyGroup()) {
-            board.add(new Effect.Log(false, live.service.name() + ": no hosts to check"));
-            board.measured(live, Presence.PLANNED);
-            live.dueMs = now.tickMs() + live.intervalMs();
+        Invocation monitor = serviceState.service.monitor().orElseThrow();
+        List<String> hosts = monitor.withHosts() ? table.hostsToCheck(serviceState) : List.of();
+        if (monitor.withHosts() && hosts.isEmpty() && !serviceState.service.allowEmptyGroup()) {
+            table.add(new Effect.Log(false, serviceState.service.name() + ": no hosts to check"));
+            table.recordState(serviceState, AvailabilityState.PLANNED);
+            serviceState.dueMs = now.tickMs() + serviceState.intervalMs();
             return;
         }
-        live.running = true;
-        live.askedMs = now.tickMs();
-        board.add(new Effect.Ask(live.service, monitor, hosts, Variables.ofMonitor(live)));
+        serviceState.running = true;
+        serviceState.checkStartedMs = now.tickMs();
+        table.add(new Effect.RunMonitor(serviceState.service, monitor, hosts, MonEnvironment.ofMonitor(serviceState)));
     }
 
-    private void answered(Input.Answered answer, Now now) {
-        Live live = board.services.get(answer.service());
-        if (live == null || !live.running) {
+    private void onMonitorFinished(Input.MonitorFinished result, Now now) {
+        ServiceState serviceState = table.services.get(result.service());
+        if (serviceState == null || !serviceState.running) {
             return;
         }
-        live.running = false;
-        results.take(live, Occurrence.failure(answer.exit(), answer.output()), now);
-        long skewMs = live.service.rhythm().skewMs();
-        long offMs = skewMs == 0 ? 0 : random.nextLong(-skewMs, skewMs + 1);
-        long nextMs = live.askedMs + live.intervalMs() + offMs;
+        serviceState.running = false;
+        results.process(serviceState, MonitorEvent.failure(result.exit(), result.output()), now);
+        long skewMs = serviceState.service.schedule().skewMs();
+        long jitterMs = skewMs == 0 ? 0 : random.nextLong(-skewMs, skewMs + 1);
+        long nextMs = serviceState.checkStartedMs + serviceState.intervalMs() + jitterMs;
         // A check that overran its interval is followed by a full interval's pause.
-        live.dueMs = nextMs > now.tickMs() ? nextMs : now.tickMs() + live.intervalMs();
+        serviceState.dueMs = nextMs > now.tickMs() ? nextMs : now.tickMs() + serviceState.intervalMs();
     }
 
-    private void trapped(Input.Trapped trap, Now now) {
-        Live live = receiver(trap.service());
-        if (live == null) {
-            board.add(
+    private void onTrap(Input.TrapReceived trap, Now now) {
+        ServiceState serviceState = receiver(trap.service());
+        if (serviceState == null) {
+            table.add(
                     new Effect.Log(
                             true, "received a trap for unknown service %s".formatted(trap.service())));
             return;
         }
-        live.lastTrapMs = now.ms();
-        if (live.service.rhythm().trapTimeoutMs() > 0) {
-            live.silentMs = now.tickMs() + live.service.rhythm().trapTimeoutMs();
+        serviceState.lastTrapMs = now.ms();
+        if (serviceState.service.schedule().trapTimeoutMs() > 0) {
+            serviceState.trapDeadlineMs = now.tickMs() + serviceState.service.schedule().trapTimeoutMs();
         }
-        if (live.service.rhythm().trapDurationMs() > 0) {
-            live.trapOverMs = now.tickMs() + live.service.rhythm().trapDurationMs();
+        if (serviceState.service.schedule().trapDurationMs() > 0) {
+            serviceState.trapExpiryMs = now.tickMs() + serviceState.service.schedule().trapDurationMs();
         }
-        live.intended = live.service.name().equals(trap.service()) ? "" : trap.service().toString();
-        results.take(live, Occurrence.trap(trap.status(), trap.output()), now);
-        live.intended = "";
+        serviceState.intended = serviceState.service.name().equals(trap.service()) ? "" : trap.service().toString();
+        results.process(serviceState, MonitorEvent.trap(trap.status(), trap.output()), now);
+        serviceState.intended = "";
     }
 
     /** Returns the service that receives a trap: the named one, or the default service for unknown groups. */
-    private @Nullable Live receiver(ServiceName name) {
+    private @Nullable ServiceState receiver(ServiceName name) {
         boolean watched =
-                board.services.keySet().stream().anyMatch(e -> e.group().equals(name.group()));
-        ServiceName meant = watched ? name : new ServiceName(DEFAULT, name.service());
-        Live live = board.services.get(meant);
-        return live != null || watched
-                ? live
-                : board.services.get(new ServiceName(DEFAULT, DEFAULT));
+                table.services.keySet().stream().anyMatch(e -> e.group().equals(name.group()));
+        ServiceName target = watched ? name : new ServiceName(DEFAULT, name.service());
+        ServiceState serviceState = table.services.get(target);
+        return serviceState != null || watched
+                ? serviceState
+                : table.services.get(new ServiceName(DEFAULT, DEFAULT));
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.watch;
 
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.Remembered.Status;
+import io.aplomb.monitoring.watch.PersistentServiceState.Status;
 
 /** Status of a service for display. Times are epoch milliseconds, 0 for never. @param state {@code up}, {@code down}, {@code unknown} or {@code disabled} @param degraded whether some hosts are down but enough others are up @param sinceMs time of the last status change @param nextMs time until the next check, or -1 if none is scheduled or one is running @param acknowledged the acknowledgement comment, or empty if not acknowledged @param failures number of consecutive failures */
 public record ServiceView(
@@ -18,33 +18,33 @@ public record ServiceView(
         String acknowledged,
         String description) {
 
-    static ServiceView of(Live live, boolean disabled, Now now) {
+    static ServiceView of(ServiceState serviceState, boolean disabled, Now now) {
         String state =
                 disabled
                         ? "disabled"
-                        : switch (live.status) {
+                        : switch (serviceState.status) {
                             case OK -> "up";
                             case FAIL -> "down";
                             case UNTESTED -> "unknown";
                         };
-        boolean asked =
-                live.service.monitor().isPresent()
-                        && live.service.rhythm().intervalMs() > 0
-                        && !live.running;
-        String output = live.output == null ? "" : live.output;
+        boolean scheduled =
+                serviceState.service.monitor().isPresent()
+                        && serviceState.service.schedule().intervalMs() > 0
+                        && !serviceState.running;
+        String output = serviceState.output == null ? "" : serviceState.output;
         int end = output.indexOf('\n');
         return new ServiceView(
-                live.service.name(),
+                serviceState.service.name(),
                 state,
-                live.status == Status.FAIL && live.presence == Presence.UP,
-                live.summary == null ? "" : live.summary,
+                serviceState.status == Status.FAIL && serviceState.presence == AvailabilityState.UP,
+                serviceState.summary == null ? "" : serviceState.summary,
                 end < 0 ? "" : output.substring(end + 1),
-                live.sinceMs,
-                live.lastSuccessMs,
-                live.status == Status.FAIL ? live.lastFailureMs : 0,
-                asked ? Math.max(0, live.dueMs - now.tickMs()) : -1,
-                live.failures,
-                live.acknowledged,
-                live.service.description());
+                serviceState.sinceMs,
+                serviceState.lastSuccessMs,
+                serviceState.status == Status.FAIL ? serviceState.lastFailureMs : 0,
+                scheduled ? Math.max(0, serviceState.dueMs - now.tickMs()) : -1,
+                serviceState.failures,
+                serviceState.acknowledged,
+                serviceState.service.description());
     }
 }

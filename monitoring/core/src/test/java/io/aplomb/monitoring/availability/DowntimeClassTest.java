@@ -48,18 +48,18 @@ final class DowntimeClassTest {
     @Test
     void row_measuredForADay_isNotOfTheHighestClass() {
         long dayMs = 86_400_000;
-        Expectation everyMinute = new Expectation("web", 0.999, 60_000);
-        Figures perfect = new Figures(0, dayMs, dayMs, 0, 0, 0);
+        AvailabilityObjective everyMinute = new AvailabilityObjective("web", 0.999, 60_000);
+        AvailabilityMetrics perfect = new AvailabilityMetrics(0, dayMs, dayMs, 0, 0, 0);
         AvailabilityReport.Row day =
                 new AvailabilityReport.Row("http", "web", everyMinute, perfect, List.of());
         assertThat(day.downtimeClass()).contains(DowntimeClass.WELL_MANAGED);
-        Figures year = new Figures(0, 365 * dayMs, 365 * dayMs, 0, 0, 0);
+        AvailabilityMetrics year = new AvailabilityMetrics(0, 365 * dayMs, 365 * dayMs, 0, 0, 0);
         assertThat(
                         new AvailabilityReport.Row("http", "web", everyMinute, year, List.of())
                                 .downtimeClass())
                 .contains(DowntimeClass.HIGH);
         assertThat(perfect.budgetLeftMs(0.999)).isEqualTo(86_400);
-        assertThat(new Figures(0, dayMs, dayMs - 100_000, 100_000, 0, 1).budgetLeftMs(0.999))
+        assertThat(new AvailabilityMetrics(0, dayMs, dayMs - 100_000, 100_000, 0, 1).budgetLeftMs(0.999))
                 .isEqualTo(-13_600);
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Figure;
-import io.aplomb.api.event.Moment;
+import io.aplomb.api.event.Measurement;
+import io.aplomb.api.event.EventTime;
 import io.aplomb.monitoring.incident.Timeline.Entry;
 import io.aplomb.monitoring.incident.Timeline.Outage;
 import io.aplomb.monitoring.incident.Timeline.Step;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TimelineTest {
 
     private static final long NS_PER_MS = 1_000_000;
-    private static final long BEGIN_MS = 1_800_000_000_000L;
+    private static final long START_MS = 1_800_000_000_000L;
     private static final String URL = "http://10.0.0.100/";
 
     private final List<Event> events = new ArrayList<>();
@@ -37,9 +37,9 @@ class TimelineTest {
             String component,
             EventKind kind,
             String subject,
-            Map<Figure, Long> figures) {
-        Moment moment = new Moment(BEGIN_MS + ms, ms * NS_PER_MS, "kernel");
-        events.add(new Event(moment, node, component, kind, subject, "", figures));
+            Map<Measurement, Long> measurements) {
+        EventTime time = new EventTime(START_MS + ms, ms * NS_PER_MS, "kernel");
+        events.add(new Event(time, node, component, kind, subject, "", measurements));
     }
 
     private Timeline only() {
@@ -61,42 +61,42 @@ class TimelineTest {
     }
 
     @Test
-    void ownerThatDies_costsItsSilenceAndTheTakeover() {
+    void masterDies_outageIsDetectionPlusTakeover() {
         at(1_000, "client", "probe", EventKind.ANSWERS_STOPPED, URL);
-        Map<Figure, Long> silence = Map.of(Figure.SILENT_MS, 310L);
+        Map<Measurement, Long> silence = Map.of(Measurement.SILENT_MS, 310L);
         at(1_300, "lb2", "vrrp", EventKind.MASTER_LOST, "VI_1", silence);
         at(1_302, "lb2", "vrrp", EventKind.ADDRESS_HELD, "VI_1");
-        Map<Figure, Long> outage = Map.of(Figure.OUTAGE_MS, 305L);
+        Map<Measurement, Long> outage = Map.of(Measurement.OUTAGE_MS, 305L);
         at(1_305, "client", "probe", EventKind.ANSWERS_BACK, URL, outage);
 
-        Timeline told = only();
+        Timeline timelines = only();
 
-        assertThat(told.orderly()).isFalse();
-        assertThat(told.goesOn()).isFalse();
-        assertThat(told.beginMs()).as("the last word").isEqualTo(BEGIN_MS + 990);
-        assertThat(phases(told))
+        assertThat(timelines.orderly()).isFalse();
+        assertThat(timelines.goesOn()).isFalse();
+        assertThat(timelines.beginMs()).as("the last word").isEqualTo(START_MS + 990);
+        assertThat(phases(timelines))
                 .containsExactly("CAUSE 0 0", "DETECTION 310 310", "ADDRESS 312 2", "ANSWER 315 3");
-        assertThat(told.outage())
+        assertThat(timelines.outage())
                 .contains(new Outage(EventKind.ANSWERS_STOPPED, URL, OptionalLong.of(305)));
     }
 
     @Test
-    void ownerThatResigns_isAnOrderlyChange() {
+    void masterResigns_isAnOrderlyChange() {
         at(0, "client", "probe", EventKind.PROBE_STARTED, URL);
         at(60_000, "lb1", "vrrp", EventKind.PROCESS_STOPPED, "aplomb vrrp");
         at(60_001, "lb2", "vrrp", EventKind.MASTER_RESIGNED, "VI_1");
         at(60_002, "lb2", "vrrp", EventKind.ADDRESS_HELD, "VI_1");
 
-        Timeline told = only();
+        Timeline timelines = only();
 
-        assertThat(told.orderly()).isTrue();
-        assertThat(told.untroubled()).containsExactly(URL);
-        assertThat(told.outages())
+        assertThat(timelines.orderly()).isTrue();
+        assertThat(timelines.untroubled()).containsExactly(URL);
+        assertThat(timelines.outages())
                 .containsExactly(new Outage(EventKind.MASTER_RESIGNED, "VI_1", OptionalLong.of(1)));
     }
 
     @Test
-    void whatSomebodyDid_isTheCauseAndTheBegin() {
+    void injectedFault_isTheCauseAndTheStart() {
         at(0, "lab", "lab", EventKind.ACT, "web1 is killed");
         at(5, "lb1", "proxy", EventKind.SERVER_FAILING, "app/web1");
         at(900, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
@@ -112,11 +112,11 @@ class TimelineTest {
     }
 
     @Test
-    void questionUnderWay_whenSomebodyDidIt_failsByIt() {
+    void probeInFlight_whenFaultIsInjected_joinsThatIncident() {
         at(0, "client", "probe", EventKind.PROBE_STARTED, URL);
         at(9_990, "client", "probe", EventKind.ANSWERS_STOPPED, URL);
         at(10_000, "lab", "lab", EventKind.ACT, "lb1 is killed");
-        Map<Figure, Long> outage = Map.of(Figure.OUTAGE_MS, 310L);
+        Map<Measurement, Long> outage = Map.of(Measurement.OUTAGE_MS, 310L);
         at(10_300, "client", "probe", EventKind.ANSWERS_BACK, URL, outage);
 
         assertThat(phases(only())).containsExactly("CAUSE 0 0", "ANSWER 300 300");
@@ -137,7 +137,7 @@ class TimelineTest {
     }
 
     @Test
-    void outage_thatLastsLong_belongsToItsBeginAndNotToWhatIsNear() {
+    void longOutage_endsItsOwnIncidentNotTheLatest() {
         at(0, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
         at(1, "lb1", "proxy", EventKind.NO_SERVER, "app");
         assertThat(only().goesOn()).isTrue();
@@ -154,9 +154,9 @@ class TimelineTest {
     }
 
     @Test
-    void news_ofSeveralNodesAboutOneDecision_isOne() {
+    void decision_reportedBySeveralNodes_isOneEvent() {
         for (String node : List.of("n1", "n2")) {
-            Map<Figure, Long> agreed = Map.of(Figure.AGREED_MS, BEGIN_MS + 5);
+            Map<Measurement, Long> agreed = Map.of(Measurement.AGREED_MS, START_MS + 5);
             at(node.equals("n1") ? 7 : 6, node, "cluster", EventKind.NODE_LOST, "n3", agreed);
         }
         assertThat(only().entries()).hasSize(1);
@@ -165,8 +165,8 @@ class TimelineTest {
 
     /** A node that loses its lease because another one failed also leaves gracefully. */
     @Test
-    void whatHappensAfterTheFailureWasNoticed_isNotItsCause() {
-        at(200, "n2", "cluster", EventKind.PEER_LOST, "n1", Map.of(Figure.SILENT_MS, 200L));
+    void eventAfterDetection_isNotTheCause() {
+        at(200, "n2", "cluster", EventKind.PEER_LOST, "n1", Map.of(Measurement.SILENT_MS, 200L));
         at(3_000, "n2", "cluster", EventKind.NODE_LEFT, "n2");
         assertThat(only().orderly()).isFalse();
         assertThat(phases(only())).containsExactly("CAUSE 0 0", "DETECTION 200 200");
@@ -175,39 +175,39 @@ class TimelineTest {
 
     @Test
     void requests_aroundAnIncident_areSummedUp() {
-        at(0, "lb1", "proxy", EventKind.REQUESTS_SAVED, "app", Map.of(Figure.RETRIED, 4L));
+        at(0, "lb1", "proxy", EventKind.REQUESTS_SAVED, "app", Map.of(Measurement.RETRIED, 4L));
         at(1_000, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
-        at(1_100, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Figure.FAILED, 1L));
-        at(60_000, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Figure.FAILED, 9L));
-        assertThat(only().requests()).isEqualTo(Map.of(Figure.RETRIED, 4L, Figure.FAILED, 1L));
+        at(1_100, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Measurement.FAILED, 1L));
+        at(60_000, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Measurement.FAILED, 9L));
+        assertThat(only().requests()).isEqualTo(Map.of(Measurement.RETRIED, 4L, Measurement.FAILED, 1L));
     }
 
     /** The second machine's wall clock is stepped by ten seconds in between. */
     @Test
     void clockThatIsSet_doesNotChangeTheOrderOfAMachine() {
         for (int i = 0; i < 10; i++) {
-            long wallMs = BEGIN_MS + 100L * i - (i < 5 ? 0 : 10_000);
-            Moment moment = new Moment(wallMs, 100L * i * NS_PER_MS, "other");
+            long wallMs = START_MS + 100L * i - (i < 5 ? 0 : 10_000);
+            EventTime time = new EventTime(wallMs, 100L * i * NS_PER_MS, "other");
             String subject = "n" + i;
             events.add(
-                    new Event(moment, "n1", "cluster", EventKind.NODE_LOST, subject, "", Map.of()));
+                    new Event(time, "n1", "cluster", EventKind.NODE_LOST, subject, "", Map.of()));
         }
         assertThat(only().entries().stream().map(entry -> entry.event().subject()))
                 .containsExactly("n0", "n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8", "n9");
     }
 
     @Test
-    void anyHistory_isToldTheSameInWhateverOrderItComes() {
+    void anyHistory_inAnyOrder_givesTheSameTimelines() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             List<Event> history = history(random);
-            List<Timeline> told = Timeline.of(history);
-            told.forEach(TimelineTest::isWhole);
+            List<Timeline> timelines = Timeline.of(history);
+            timelines.forEach(TimelineTest::assertConsistent);
 
             List<Event> twice = new ArrayList<>(history);
             twice.addAll(history.subList(0, history.size() / 2));
             Collections.shuffle(twice, random);
-            assertThat(Timeline.of(twice).equals(told)).as("seed %d", seed).isTrue();
+            assertThat(Timeline.of(twice).equals(timelines)).as("seed %d", seed).isTrue();
         }
     }
 
@@ -219,42 +219,42 @@ class TimelineTest {
             ns += (long) (Math.pow(10, 3 + 7.5 * random.nextDouble()));
             int kernel = random.nextInt(3);
             long skewMs = random.nextInt(3);
-            Moment moment =
-                    new Moment(
-                            BEGIN_MS + ns / NS_PER_MS + skewMs,
+            EventTime time =
+                    new EventTime(
+                            START_MS + ns / NS_PER_MS + skewMs,
                             ns + kernel * 5_000_000_000L,
                             "kernel" + kernel);
             EventKind kind = kinds[random.nextInt(kinds.length)];
-            Map<Figure, Long> figures =
+            Map<Measurement, Long> measurements =
                     random.nextInt(4) == 0
-                            ? Map.of(Figure.SILENT_MS, (long) random.nextInt(2_000))
+                            ? Map.of(Measurement.SILENT_MS, (long) random.nextInt(2_000))
                             : Map.of();
             String subject = "s" + random.nextInt(3);
-            history.add(new Event(moment, "n" + kernel, "vrrp", kind, subject, "", figures));
+            history.add(new Event(time, "n" + kernel, "vrrp", kind, subject, "", measurements));
         }
         return history;
     }
 
     /** Asserts that a timeline has a start, has an end or is ongoing, and is in chronological order. */
-    private static void isWhole(Timeline told) {
-        assertThat(told.entries()).isNotEmpty();
+    private static void assertConsistent(Timeline timelines) {
+        assertThat(timelines.entries()).isNotEmpty();
         long beforeNs = Long.MIN_VALUE;
         Map<String, Long> ofKernel = new HashMap<>();
-        for (Entry entry : told.entries()) {
+        for (Entry entry : timelines.entries()) {
             assertThat(entry.atNs()).isGreaterThanOrEqualTo(beforeNs);
             beforeNs = entry.atNs();
-            Moment moment = entry.event().at();
-            Long before = ofKernel.put(moment.boot(), moment.monotonicNs());
-            assertThat(moment.monotonicNs()).isGreaterThanOrEqualTo(before == null ? 0 : before);
+            EventTime time = entry.event().at();
+            Long before = ofKernel.put(time.boot(), time.monotonicNs());
+            assertThat(time.monotonicNs()).isGreaterThanOrEqualTo(before == null ? 0 : before);
         }
         long sumNs = 0;
-        for (Step step : told.steps()) {
+        for (Step step : timelines.steps()) {
             assertThat(step.costNs()).isNotNegative();
             sumNs += step.costNs();
             assertThat(step.atNs()).isEqualTo(sumNs);
         }
-        if (told.goesOn()) {
-            assertThat(told.outages()).anyMatch(outage -> outage.ms().isEmpty());
+        if (timelines.goesOn()) {
+            assertThat(timelines.outages()).anyMatch(outage -> outage.ms().isEmpty());
         }
     }
 }

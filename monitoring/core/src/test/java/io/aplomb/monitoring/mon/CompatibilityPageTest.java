@@ -3,7 +3,7 @@ package io.aplomb.monitoring.mon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.GoldenFiles;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ final class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/reference/compatibility-mon.md");
+        Path page = ProjectDirectory.root().resolve("docs/reference/compatibility-mon.md");
         String generated = CompatibilityPage.render();
         if (GoldenFiles.isRecording()) {
             Files.writeString(page, generated);

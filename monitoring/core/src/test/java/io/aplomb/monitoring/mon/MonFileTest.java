@@ -9,8 +9,8 @@ import io.aplomb.monitoring.model.AlertPeriod;
 import io.aplomb.monitoring.model.AlertPeriod.After;
 import io.aplomb.monitoring.model.AlertPeriod.Every;
 import io.aplomb.monitoring.model.AlertPeriod.ExitRange;
-import io.aplomb.monitoring.model.AlertPeriod.News;
-import io.aplomb.monitoring.model.AlertPeriod.Occasion;
+import io.aplomb.monitoring.model.AlertPeriod.RepeatCondition;
+import io.aplomb.monitoring.model.AlertPeriod.Trigger;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.Service;
 import io.aplomb.monitoring.model.Service.Objective;
@@ -75,12 +75,12 @@ final class MonFileTest {
             """;
 
     private static MonitorConfig config(String text) {
-        MonFile.Read read = MonFile.read("mon.cf", text);
+        MonFile.Result read = MonFile.read("mon.cf", text);
         assertThat(read.config()).as("%s", rendered(read)).isPresent();
         return read.config().get();
     }
 
-    private static String rendered(MonFile.Read read) {
+    private static String rendered(MonFile.Result read) {
         return read.diagnostics().stream()
                 .map(Diagnostic::render)
                 .collect(Collectors.joining("\n"));
@@ -90,7 +90,7 @@ final class MonFileTest {
     void file_ofAPlatform_meansWhatMonReads() {
         MonitorConfig config = config(PLATFORM);
 
-        assertThat(config.settings().mostProcesses()).isEqualTo(20);
+        assertThat(config.settings().maxProcesses()).isEqualTo(20);
         assertThat(config.settings().randomStartMs()).isEqualTo(10_000);
         assertThat(config.groups())
                 .isEqualTo(
@@ -100,22 +100,22 @@ final class MonFileTest {
                                 "routers",
                                 List.of("gw1", "gw2")));
         Service http = config.service(new ServiceName("web", "http")).orElseThrow();
-        assertThat(http.monitor().orElseThrow().words())
+        assertThat(http.monitor().orElseThrow().arguments())
                 .containsExactly("-u", "/a b", "-m", "Bon\\'jour");
-        assertThat(http.rhythm().failureIntervalMs()).isEqualTo(10_000);
+        assertThat(http.schedule().failureIntervalMs()).isEqualTo(10_000);
         assertThat(http.environment()).containsEntry("SECRET", "a = b");
         assertThat(http.objective()).isEqualTo(new Objective("application", 0.9995, 1));
         assertThat(http.excludedHosts()).containsExactly("tomcat3");
-        assertThat(http.needs().alerts().orElseThrow().services())
+        assertThat(http.dependencies().alerts().orElseThrow().services())
                 .containsExactly(
                         new ServiceName("routers", "ping"), new ServiceName("web", "maintenance"));
         assertThat(
-                        http.needs()
+                        http.dependencies()
                                 .alerts()
                                 .orElseThrow()
                                 .holds(each -> each.group().equals("routers")))
                 .isTrue();
-        assertThat(http.needs().alerts().orElseThrow().holds(_ -> true)).isFalse();
+        assertThat(http.dependencies().alerts().orElseThrow().holds(_ -> true)).isFalse();
     }
 
     @Test
@@ -124,18 +124,18 @@ final class MonFileTest {
                 config(PLATFORM).service(new ServiceName("web", "http")).orElseThrow().periods();
 
         AlertPeriod day = periods.getFirst();
-        assertThat(day.every()).isEqualTo(new Every(3_600_000, News.DETAIL));
+        assertThat(day.every()).isEqualTo(new Every(3_600_000, RepeatCondition.DETAIL));
         assertThat(day.after()).isEqualTo(new After(3, 1_800_000));
         assertThat(day.limit()).isEqualTo(5);
         assertThat(day.alerts().getFirst().exits()).contains(new ExitRange(10, 20));
-        assertThat(day.alerts().getFirst().invocation().words())
+        assertThat(day.alerts().getFirst().invocation().arguments())
                 .containsExactly("-S", "web is ill", "admin@example.org");
-        assertThat(day.alerts().getLast().occasion()).isEqualTo(Occasion.UP);
+        assertThat(day.alerts().getLast().trigger()).isEqualTo(Trigger.UP);
         AlertPeriod night = periods.getLast();
         assertThat(night.label()).isEqualTo("night");
         assertThat(night.uncoupled()).isTrue();
         assertThat(night.after()).isEqualTo(new After(0, 90_000));
-        assertThat(night.every()).isEqualTo(new Every(0, News.SUMMARY));
+        assertThat(night.every()).isEqualTo(new Every(0, RepeatCondition.SUMMARY));
         assertThat(night.exits()).isEqualTo(Optional.empty());
     }
 
@@ -168,8 +168,8 @@ final class MonFileTest {
                 "watch a~ service s~ APLOMB_TARGT=1 ^ 3:14: APLOMB_TARGT is not known ^ there are"
                         + " APLOMB_TARGET, APLOMB_LAYER, APLOMB_HOSTS"
             })
-    void mistake_anywhere_isToldWithPlaceAndAdvice(String text, String message, String advice) {
-        MonFile.Read read = MonFile.read("mon.cf", text.replace("~ ", "\n"));
+    void error_isReportedWithPositionAndSuggestion(String text, String message, String advice) {
+        MonFile.Result read = MonFile.read("mon.cf", text.replace("~ ", "\n"));
 
         assertThat(read.config()).isEmpty();
         Diagnostic first =
@@ -200,7 +200,7 @@ final class MonFileTest {
                                         + " "
                                         + sample(each.name());
                     };
-            MonFile.Read read = MonFile.read("mon.cf", text);
+            MonFile.Result read = MonFile.read("mon.cf", text);
             assertThat(read.config().isPresent())
                     .as("%s: %s", each, rendered(read))
                     .isEqualTo(each.status() != Status.REFUSED);

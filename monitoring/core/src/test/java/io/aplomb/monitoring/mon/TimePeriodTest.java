@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class TimePeriodTest {
                     "none",
                     "");
 
-    private static TimePeriod read(String text) throws Refusal {
+    private static TimePeriod read(String text) throws InvalidLineException {
         SourcePosition position = new SourcePosition("mon.cf", 1, 1);
         return TimePeriodReader.read(
                 new LogicalLine(text, List.of(new LogicalLine.Piece(0, position))), 0);
@@ -52,24 +52,24 @@ final class TimePeriodTest {
 
     /** Compares thousands of instants over ten years with Time::Period, the Perl module that Mon uses. */
     @Test
-    void period_anyMoment_holdsWhenTimePeriodSaysSo() throws IOException, Refusal {
+    void period_anyInstant_matchesPerl() throws IOException, InvalidLineException {
         var _ = RequiredTool.path("mon");
         Random random = new Random(7);
-        List<String> questions = new ArrayList<>();
+        List<String> queries = new ArrayList<>();
         List<String> ours = new ArrayList<>();
         for (String text : PERIODS) {
             TimePeriod period = read(text);
             for (int i = 0; i < 400; i++) {
                 long second = 1_609_459_200L + random.nextInt(315_360_000);
-                questions.add(second + "\t" + text);
+                queries.add(second + "\t" + text);
                 boolean in = period.includes(Instant.ofEpochSecond(second).atZone(ZONE));
                 ours.add((in ? "1\t" : "0\t") + second + "\t" + text);
             }
         }
-        assertThat(perl(questions)).isEqualTo(ours);
+        assertThat(perl(queries)).isEqualTo(ours);
     }
 
-    private static List<String> perl(List<String> questions) throws IOException {
+    private static List<String> perl(List<String> queries) throws IOException {
         String program =
                 "while (<STDIN>) { chomp; my ($t, $p) = split(/\\t/, $_, 2);"
                         + " print inPeriod($t, $p), qq{\\t$t\\t$p\\n}; }";
@@ -81,7 +81,7 @@ final class TimePeriodTest {
                         .start(
                                 () -> {
                                     try (Writer out = process.outputWriter()) {
-                                        out.write(String.join("\n", questions) + "\n");
+                                        out.write(String.join("\n", queries) + "\n");
                                     } catch (IOException ended) {
                                         throw new IllegalStateException(ended);
                                     }
@@ -105,6 +105,6 @@ final class TimePeriodTest {
                 "always"
             })
     void period_thatTimePeriodCallsMalformed_isRefused(String text) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> read(text)).isInstanceOf(InvalidLineException.class);
     }
 }

@@ -37,33 +37,33 @@ final class MonitoringSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void weeks_withFailuresOfAnyLength_areMeasuredAndTold(long seed) {
+    void weeks_withFailuresOfAnyLength_areMeasuredAndAlerted(long seed) {
         Random random = new Random(seed);
         VirtualMon mon = new VirtualMon(PLATFORM, seed);
         long downMs = 0;
         long atMs = 0;
         int outages = 0;
         while (atMs < 7L * DAY) {
-            long wellMs = 10 * MINUTE + random.nextLong(12 * HOUR);
+            long upMs = 10 * MINUTE + random.nextLong(12 * HOUR);
             long brokenMs = MINUTE + random.nextLong(3 * HOUR);
-            atMs += wellMs;
-            mon.passUntil(atMs);
+            atMs += upMs;
+            mon.advanceTo(atMs);
             mon.failing.put(DATABASE, "db1");
             if (random.nextInt(4) == 0) {
                 mon.restart();
             }
             atMs += brokenMs;
-            mon.passUntil(atMs);
+            mon.advanceTo(atMs);
             mon.failing.clear();
             downMs += brokenMs;
             outages++;
         }
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
 
         assertThat(measuredDownMs(mon))
                 .as("seed %d", seed)
                 .isCloseTo(downMs, org.assertj.core.data.Offset.offset(outages * 35L * SECOND));
-        List<String> kinds = mon.told().stream().map(Effect.Tell::kind).toList();
+        List<String> kinds = mon.alertEffects().stream().map(Effect.RunAlert::kind).toList();
         assertThat(kinds.stream().filter("up"::equals).count()).isEqualTo(outages);
         assertThat(kinds.getFirst()).isEqualTo("failure");
         assertThat(String.join(" ", kinds)).doesNotContain("up up");
@@ -73,9 +73,9 @@ final class MonitoringSimulationTest {
     private static long measuredDownMs(VirtualMon mon) {
         long sum = 0;
         long sinceMs = -1;
-        for (VirtualMon.Happened each : mon.happened) {
+        for (VirtualMon.TimedEffect each : mon.recorded) {
             if (each.effect() instanceof Effect.Measured measured) {
-                boolean down = measured.presence() == Presence.DOWN;
+                boolean down = measured.presence() == AvailabilityState.DOWN;
                 if (down && sinceMs < 0) {
                     sinceMs = each.atMs();
                 } else if (!down && sinceMs >= 0) {
@@ -91,9 +91,9 @@ final class MonitoringSimulationTest {
     private static List<Long> pausesMs(VirtualMon mon) {
         List<Long> pauses = new ArrayList<>();
         long lastMs = -1;
-        for (VirtualMon.Happened each : mon.happened) {
-            if (each.effect() instanceof Effect.Tell tell) {
-                boolean failure = tell.kind().equals("failure");
+        for (VirtualMon.TimedEffect each : mon.recorded) {
+            if (each.effect() instanceof Effect.RunAlert alert) {
+                boolean failure = alert.kind().equals("failure");
                 if (failure && lastMs >= 0) {
                     pauses.add(each.atMs() - lastMs);
                 }

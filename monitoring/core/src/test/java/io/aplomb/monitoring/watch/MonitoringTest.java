@@ -6,7 +6,7 @@ import static io.aplomb.monitoring.watch.VirtualMon.MINUTE;
 import static io.aplomb.monitoring.watch.VirtualMon.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.monitoring.model.AlertPeriod.Occasion;
+import io.aplomb.monitoring.model.AlertPeriod.Trigger;
 import io.aplomb.monitoring.model.ServiceName;
 import java.util.Collections;
 import java.util.List;
@@ -44,14 +44,14 @@ final class MonitoringTest {
     }
 
     @Test
-    void failure_withoutRules_isToldEachTimeAndItsEndOnce() {
+    void failure_withoutRules_alertsEachTimeAndUpalertsOnce() {
         VirtualMon mon = web("", "");
-        mon.pass(10 * MINUTE);
+        mon.advance(10 * MINUTE);
         assertThat(mon.alerts()).isEmpty();
         mon.failing.put(HTTP, "w1\nno route");
-        mon.pass(3 * MINUTE);
+        mon.advance(3 * MINUTE);
         mon.failing.clear();
-        mon.pass(5 * MINUTE);
+        mon.advance(5 * MINUTE);
 
         assertThat(mon.alerts())
                 .containsExactly(
@@ -59,20 +59,20 @@ final class MonitoringTest {
                         "failure web:http down.alert",
                         "failure web:http down.alert",
                         "up web:http up.alert");
-        assertThat(mon.told().getLast().input()).isEqualTo("w1\nno route");
-        assertThat(mon.told().getFirst().hosts()).containsExactly("w1", "w2", "w3");
+        assertThat(mon.alertEffects().getLast().input()).isEqualTo("w1\nno route");
+        assertThat(mon.alertEffects().getFirst().hosts()).containsExactly("w1", "w2", "w3");
     }
 
     @Test
     void alertevery_sameSummary_waitsAndAnotherDoesNot() {
         VirtualMon mon = web("", "alertevery 1h");
         mon.failing.put(HTTP, "w1");
-        mon.pass(59 * MINUTE);
+        mon.advance(59 * MINUTE);
         assertThat(mon.alerts()).hasSize(1);
         mon.failing.put(HTTP, "w1 w2");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         assertThat(mon.alerts()).hasSize(2);
-        mon.pass(3 * HOUR);
+        mon.advance(3 * HOUR);
         assertThat(mon.alerts()).hasSize(5);
     }
 
@@ -81,9 +81,9 @@ final class MonitoringTest {
         VirtualMon mon = web("", "alertevery 24h strict");
         for (int i = 0; i < 20; i++) {
             mon.failing.put(HTTP, "w" + i);
-            mon.pass(5 * MINUTE);
+            mon.advance(5 * MINUTE);
             mon.failing.clear();
-            mon.pass(5 * MINUTE);
+            mon.advance(5 * MINUTE);
         }
         assertThat(mon.alerts())
                 .containsExactly("failure web:http down.alert", "up web:http up.alert");
@@ -96,12 +96,12 @@ final class MonitoringTest {
         VirtualMon both = web("", "alertafter 3 5m");
         for (VirtualMon mon : List.of(number, time, both)) {
             mon.failing.put(HTTP, "w1");
-            mon.pass(2 * MINUTE);
+            mon.advance(2 * MINUTE);
             mon.failing.clear();
-            mon.pass(3 * MINUTE);
+            mon.advance(3 * MINUTE);
             assertThat(mon.alerts()).isEmpty();
             mon.failing.put(HTTP, "w1");
-            mon.pass(15 * MINUTE);
+            mon.advance(15 * MINUTE);
         }
         assertThat(number.alerts()).isEqualTo(times("down.alert", 13));
         assertThat(time.alerts()).isEqualTo(times("down.alert", 4));
@@ -114,23 +114,23 @@ final class MonitoringTest {
         VirtualMon mon = web("", "numalerts 2");
         for (int i = 0; i < 2; i++) {
             mon.failing.put(HTTP, "w1");
-            mon.pass(HOUR);
+            mon.advance(HOUR);
             mon.failing.clear();
-            mon.pass(HOUR);
+            mon.advance(HOUR);
         }
         assertThat(mon.alerts()).hasSize(2 * 3);
     }
 
     @Test
-    void upalert_ofAFailureThatNobodyWasTold_isSaidOnlyWithNoCompAlerts() {
+    void upalert_withoutPriorAlert_requiresNoCompAlerts() {
         VirtualMon paired = web("", "alertafter 5");
         VirtualMon uncoupled = web("", "alertafter 5\nno_comp_alerts");
         VirtualMon late = web("", "upalertafter 10m");
         for (VirtualMon mon : List.of(paired, uncoupled, late)) {
             mon.failing.put(HTTP, "w1");
-            mon.pass(2 * MINUTE);
+            mon.advance(2 * MINUTE);
             mon.failing.clear();
-            mon.pass(5 * MINUTE);
+            mon.advance(5 * MINUTE);
         }
         assertThat(paired.alerts()).isEmpty();
         assertThat(uncoupled.alerts()).containsExactly("up web:http up.alert");
@@ -138,7 +138,7 @@ final class MonitoringTest {
     }
 
     @Test
-    void period_thatIsOver_tellsNobody() {
+    void period_inactive_sendsNoAlert() {
         VirtualMon mon =
                 new VirtualMon(
                         """
@@ -153,7 +153,7 @@ final class MonitoringTest {
                         """,
                         1);
         mon.failing.put(HTTP, "web");
-        mon.pass(7 * DAY);
+        mon.advance(7 * DAY);
         assertThat(mon.alerts().stream().filter(each -> each.endsWith("day.alert")))
                 .hasSize(5 * 16 * 6);
         assertThat(mon.alerts().stream().filter(each -> each.endsWith("weekend.alert")))
@@ -187,112 +187,112 @@ final class MonitoringTest {
     }
 
     @Test
-    void dependency_thatFails_holdsBackTheAlerts() {
+    void dependency_thatFails_suppressesAlerts() {
         VirtualMon mon = behindARouter("a");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         mon.failing.put(PING, "router");
-        mon.pass(10 * SECOND);
+        mon.advance(10 * SECOND);
         mon.failing.put(HTTP, "w1 w2");
-        mon.pass(HOUR);
+        mon.advance(HOUR);
         assertThat(mon.alerts()).containsExactly("failure router:ping router.alert");
         mon.failing.remove(PING);
-        mon.pass(2 * MINUTE);
+        mon.advance(2 * MINUTE);
         assertThat(mon.alerts()).endsWith("failure web:http web.alert");
     }
 
     @Test
-    void dependency_ofTheMonitor_holdsBackTheQuestions() {
+    void dependency_ofTheMonitor_suppressesChecks() {
         VirtualMon mon = behindARouter("m");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         mon.failing.put(PING, "router");
-        mon.pass(10 * SECOND);
+        mon.advance(10 * SECOND);
         long sinceMs = mon.now().tickMs();
-        mon.pass(HOUR);
+        mon.advance(HOUR);
         assertThat(
-                        mon.happened.stream()
+                        mon.recorded.stream()
                                 .filter(each -> each.atMs() > sinceMs)
-                                .map(VirtualMon.Happened::effect)
-                                .filter(Effect.Ask.class::isInstance)
-                                .map(each -> ((Effect.Ask) each).service().name())
+                                .map(VirtualMon.TimedEffect::effect)
+                                .filter(Effect.RunMonitor.class::isInstance)
+                                .map(each -> ((Effect.RunMonitor) each).service().name())
                                 .distinct())
                 .containsExactly(PING);
-        assertThat(mon.measured(HTTP)).endsWith(Presence.UNKNOWN);
+        assertThat(mon.measured(HTTP)).endsWith(AvailabilityState.UNKNOWN);
     }
 
     @Test
     void dependency_ofHosts_leavesOutThoseThatFail() {
         VirtualMon mon = behindARouter("hm");
         mon.failing.put(PING, "w2 (no answer)");
-        mon.pass(MINUTE);
-        mon.happened.clear();
-        mon.pass(MINUTE);
-        assertThat(mon.happened)
-                .extracting(VirtualMon.Happened::effect)
-                .filteredOn(Effect.Ask.class::isInstance)
-                .filteredOn(each -> ((Effect.Ask) each).service().name().equals(HTTP))
-                .allSatisfy(each -> assertThat(((Effect.Ask) each).hosts()).containsExactly("w1"));
+        mon.advance(MINUTE);
+        mon.recorded.clear();
+        mon.advance(MINUTE);
+        assertThat(mon.recorded)
+                .extracting(VirtualMon.TimedEffect::effect)
+                .filteredOn(Effect.RunMonitor.class::isInstance)
+                .filteredOn(each -> ((Effect.RunMonitor) each).service().name().equals(HTTP))
+                .allSatisfy(each -> assertThat(((Effect.RunMonitor) each).hosts()).containsExactly("w1"));
     }
 
     @Test
     void acknowledgement_ofAFailure_silencesItUntilItIsOver() {
         VirtualMon mon = web("unack_summary", "ackalert ack.alert");
-        mon.say(new Input.Acknowledge(HTTP, "ann: on it"));
-        assertThat(mon.happened.getLast().effect())
+        mon.send(new Input.Acknowledge(HTTP, "ann: on it"));
+        assertThat(mon.recorded.getLast().effect())
                 .isEqualTo(new Effect.Reply(false, "web:http is not failing"));
         mon.failing.put(HTTP, "w1");
-        mon.pass(MINUTE);
-        mon.say(new Input.Acknowledge(HTTP, "ann: on it"));
-        mon.pass(HOUR);
+        mon.advance(MINUTE);
+        mon.send(new Input.Acknowledge(HTTP, "ann: on it"));
+        mon.advance(HOUR);
         assertThat(mon.alerts())
                 .containsExactly("failure web:http down.alert", "ack web:http ack.alert");
-        assertThat(mon.told().getLast().environment()).containsEntry("MON_ACK", "ann: on it");
+        assertThat(mon.alertEffects().getLast().environment()).containsEntry("MON_ACK", "ann: on it");
         mon.failing.put(HTTP, "w1 w2");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         assertThat(mon.alerts()).hasSize(3);
     }
 
     @Test
-    void memory_afterARestart_keepsTheFailure() {
+    void state_afterARestart_keepsTheFailure() {
         VirtualMon mon = web("", "alertevery 1d");
         mon.failing.put(HTTP, "w1=\tx\\\nmore");
-        mon.pass(MINUTE);
-        mon.say(new Input.EnableHost("w3", false));
+        mon.advance(MINUTE);
+        mon.send(new Input.EnableHost("w3", false));
         mon.restart();
-        mon.pass(HOUR);
+        mon.advance(HOUR);
         mon.failing.clear();
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         assertThat(mon.alerts())
                 .containsExactly("failure web:http down.alert", "up web:http up.alert");
-        assertThat(mon.told().getLast().hosts()).containsExactly("w1", "w2");
+        assertThat(mon.alertEffects().getLast().hosts()).containsExactly("w1", "w2");
     }
 
     @Test
     void maintenance_ofAService_isMeasuredAsPlannedAndAlertsNobody() {
         VirtualMon mon = web("", "disablealert off.alert");
-        mon.pass(MINUTE);
-        mon.say(new Input.EnableService(HTTP, false, "ann"));
+        mon.advance(MINUTE);
+        mon.send(new Input.EnableService(HTTP, false, "ann"));
         mon.failing.put(HTTP, "w1");
-        mon.pass(HOUR);
+        mon.advance(HOUR);
         assertThat(mon.alerts()).containsExactly("disable web:http off.alert");
         assertThat(mon.monitoring().views(mon.now()).getFirst().state()).isEqualTo("disabled");
         mon.failing.clear();
-        mon.say(new Input.EnableService(HTTP, true, "ann"));
+        mon.send(new Input.EnableService(HTTP, true, "ann"));
         assertThat(mon.measured(HTTP))
-                .containsExactly(Presence.UP, Presence.PLANNED, Presence.UNKNOWN, Presence.UP);
+                .containsExactly(AvailabilityState.UP, AvailabilityState.PLANNED, AvailabilityState.UNKNOWN, AvailabilityState.UP);
     }
 
     @Test
-    void service_withEnoughHostsLeft_isThereThoughItFails() {
+    void service_withEnoughHostsLeft_staysAvailable() {
         VirtualMon mon = web("APLOMB_HOSTS=2", "");
         mon.failing.put(HTTP, "w1:80");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         assertThat(mon.alerts()).hasSize(1);
-        assertThat(mon.measured(HTTP)).containsExactly(Presence.UP);
+        assertThat(mon.measured(HTTP)).containsExactly(AvailabilityState.UP);
         assertThat(mon.monitoring().views(mon.now())).anyMatch(ServiceView::degraded);
         mon.failing.put(HTTP, "w1:80 w3:80");
-        mon.pass(MINUTE);
+        mon.advance(MINUTE);
         assertThat(mon.monitoring().views(mon.now())).noneMatch(ServiceView::degraded);
-        assertThat(mon.measured(HTTP)).containsExactly(Presence.UP, Presence.DOWN);
+        assertThat(mon.measured(HTTP)).containsExactly(AvailabilityState.UP, AvailabilityState.DOWN);
     }
 
     @Test
@@ -312,23 +312,23 @@ final class MonitoringTest {
                               alert late.alert
                         """,
                         1);
-        mon.say(new Input.Trapped(new ServiceName("disks", "sda"), 3, "sda\nbad sectors"));
-        mon.say(new Input.Trapped(new ServiceName("backup", "night"), 0, "done"));
+        mon.send(new Input.TrapReceived(new ServiceName("disks", "sda"), 3, "sda\nbad sectors"));
+        mon.send(new Input.TrapReceived(new ServiceName("backup", "night"), 0, "done"));
         assertThat(mon.alerts()).containsExactly("trap default:default trap.alert");
-        assertThat(mon.told().getFirst().environment())
+        assertThat(mon.alertEffects().getFirst().environment())
                 .containsEntry("MON_TRAP_INTENDED", "disks:sda")
                 .containsEntry("MON_RETVAL", "3");
-        mon.pass(2 * DAY);
+        mon.advance(2 * DAY);
         assertThat(mon.alerts()).endsWith("traptimeout backup:night late.alert").hasSize(2);
     }
 
     @Test
     void testAlert_ofAPeriod_callsItsAlertsWhateverHappens() {
         VirtualMon mon = web("", "");
-        mon.say(new Input.TestAlert(HTTP, Occasion.UP, 0, "q"));
-        assertThat(mon.happened.getLast().effect())
+        mon.send(new Input.TestAlert(HTTP, Trigger.UP, 0, "q"));
+        assertThat(mon.recorded.getLast().effect())
                 .isEqualTo(new Effect.Reply(false, "web:http has no period 'q'; known periods: p"));
-        mon.say(new Input.TestAlert(HTTP, Occasion.FAILURE, 4, "p"));
+        mon.send(new Input.TestAlert(HTTP, Trigger.FAILURE, 4, "p"));
         assertThat(mon.alerts()).containsExactly("test web:http down.alert");
     }
 }

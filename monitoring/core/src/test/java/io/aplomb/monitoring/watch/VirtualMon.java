@@ -27,19 +27,19 @@ final class VirtualMon {
     final Map<ServiceName, String> failing = new HashMap<>();
 
     /** Recorded effects with the milliseconds since the start. */
-    final List<Happened> happened = new ArrayList<>();
+    final List<TimedEffect> recorded = new ArrayList<>();
 
     final MonitorConfig config;
     private Monitoring monitoring;
     private long tickMs;
 
-    record Happened(long atMs, Effect effect) {}
+    record TimedEffect(long atMs, Effect effect) {}
 
     VirtualMon(String text, long seed) {
-        MonFile.Read read = MonFile.read("mon.cf", text);
+        MonFile.Result read = MonFile.read("mon.cf", text);
         assertThat(read.config()).as("%s", read.diagnostics()).isPresent();
         this.config = read.config().get();
-        this.monitoring = new Monitoring(config, Memory.NONE, now(), seed);
+        this.monitoring = new Monitoring(config, MonitorState.NONE, now(), seed);
     }
 
     Now now() {
@@ -52,22 +52,22 @@ final class VirtualMon {
 
     /** Restarts the monitoring from its serialized state. */
     void restart() {
-        Memory memory = MemoryText.read(MemoryText.write(monitoring.memory()));
-        assertThat(memory).isEqualTo(monitoring.memory());
-        monitoring = new Monitoring(config, memory, now(), 1);
+        MonitorState state = MonitorStateCodec.read(MonitorStateCodec.write(monitoring.state()));
+        assertThat(state).isEqualTo(monitoring.state());
+        monitoring = new Monitoring(config, state, now(), 1);
     }
 
-    void say(Input input) {
+    void send(Input input) {
         List<Effect> effects = new ArrayList<>(monitoring.on(input, now()));
         while (!effects.isEmpty()) {
             Effect effect = effects.removeFirst();
-            happened.add(new Happened(tickMs, effect));
-            if (effect instanceof Effect.Ask ask) {
-                String output = failing.get(ask.service().name());
+            recorded.add(new TimedEffect(tickMs, effect));
+            if (effect instanceof Effect.RunMonitor runMonitor) {
+                String output = failing.get(runMonitor.service().name());
                 effects.addAll(
                         monitoring.on(
-                                new Input.Answered(
-                                        ask.service().name(),
+                                new Input.MonitorFinished(
+                                        runMonitor.service().name(),
                                         output == null ? 0 : 1,
                                         output == null ? "" : output),
                                 now()));
@@ -75,35 +75,35 @@ final class VirtualMon {
         }
     }
 
-    void passUntil(long untilMs) {
+    void advanceTo(long untilMs) {
         while (monitoring.nextMs() <= untilMs) {
             tickMs = Math.max(tickMs, monitoring.nextMs());
-            say(new Input.Tick());
+            send(new Input.Tick());
         }
         tickMs = untilMs;
     }
 
-    void pass(long ms) {
-        passUntil(tickMs + ms);
+    void advance(long ms) {
+        advanceTo(tickMs + ms);
     }
 
     /** Returns the alerts so far, as {@code kind service program}. */
     List<String> alerts() {
-        return happened.stream()
-                .filter(each -> each.effect() instanceof Effect.Tell)
+        return recorded.stream()
+                .filter(each -> each.effect() instanceof Effect.RunAlert)
                 .map(
                         each -> {
-                            Effect.Tell tell = (Effect.Tell) each.effect();
+                            Effect.RunAlert alert = (Effect.RunAlert) each.effect();
                             return "%s %s %s"
-                                    .formatted(tell.kind(), tell.service(), tell.alert().program());
+                                    .formatted(alert.kind(), alert.service(), alert.alert().program());
                         })
                 .toList();
     }
 
     /** Returns the sequence of states measured for a service. */
-    List<Presence> measured(ServiceName service) {
-        return happened.stream()
-                .map(Happened::effect)
+    List<AvailabilityState> measured(ServiceName service) {
+        return recorded.stream()
+                .map(TimedEffect::effect)
                 .filter(Effect.Measured.class::isInstance)
                 .map(Effect.Measured.class::cast)
                 .filter(each -> each.service().equals(service))
@@ -111,11 +111,11 @@ final class VirtualMon {
                 .toList();
     }
 
-    List<Effect.Tell> told() {
-        return happened.stream()
-                .map(Happened::effect)
-                .filter(Effect.Tell.class::isInstance)
-                .map(Effect.Tell.class::cast)
+    List<Effect.RunAlert> alertEffects() {
+        return recorded.stream()
+                .map(TimedEffect::effect)
+                .filter(Effect.RunAlert.class::isInstance)
+                .map(Effect.RunAlert.class::cast)
                 .toList();
     }
 }

@@ -44,19 +44,19 @@ final class MonLoader {
     }
 
     /** Loads the given content as if it were in the file. */
-    Loaded load(byte[] octets) throws UsageException {
-        String text = new String(octets, StandardCharsets.UTF_8);
-        MonFile.Read read = MonFile.read(file.toString(), text);
+    Loaded load(byte[] bytes) throws UsageException {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        MonFile.Result read = MonFile.read(file.toString(), text);
         List<Diagnostic> findings = new ArrayList<>(read.diagnostics());
         if (read.config().isEmpty()) {
             return new Loaded(Optional.empty(), findings);
         }
-        MonitorConfig config = overrides.on(read.config().get());
+        MonitorConfig config = overrides.applyTo(read.config().get());
         List<String> lines = text.lines().toList();
         for (Diagnostic found : MonitorNode.check(config)) {
-            findings.add(found.excerpting(lines.get(found.position().line() - 1), found.width()));
+            findings.add(found.withExcerpt(lines.get(found.position().line() - 1), found.width()));
         }
-        boolean refused = findings.stream().anyMatch(each -> each.severity() == Severity.ERROR);
-        return new Loaded(refused ? Optional.empty() : Optional.of(config), findings);
+        boolean hasErrors = findings.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        return new Loaded(hasErrors ? Optional.empty() : Optional.of(config), findings);
     }
 }

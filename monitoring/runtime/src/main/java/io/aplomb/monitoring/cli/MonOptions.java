@@ -68,24 +68,24 @@ final class MonOptions {
     private MonOptions() {}
 
     /** Parses the arguments after {@code aplomb mon}. A positional argument names the configuration file. */
-    static MonOptions parse(List<String> words) throws UsageException {
-        MonOptions read = new MonOptions();
-        Iterator<String> rest = words.iterator();
+    static MonOptions parse(List<String> arguments) throws UsageException {
+        MonOptions parsed = new MonOptions();
+        Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
-            String word = rest.next();
-            if (word.startsWith("-") && word.length() > 1) {
-                read.take(word, rest);
-            } else if (read.values.put(Option.FILE, word) != null) {
+            String argument = rest.next();
+            if (argument.startsWith("-") && argument.length() > 1) {
+                parsed.parseOption(argument, rest);
+            } else if (parsed.values.put(Option.FILE, argument) != null) {
                 throw new UsageException(
-                        "only one file can be read: unexpected argument '%s'".formatted(word));
+                        "only one file can be read: unexpected argument '%s'".formatted(argument));
             }
         }
-        return read;
+        return parsed;
     }
 
-    private void take(String word, Iterator<String> rest) throws UsageException {
-        String[] parts = word.replaceFirst("--?", "").split("=", 2);
-        Option option = option(word, parts[0]);
+    private void parseOption(String argument, Iterator<String> rest) throws UsageException {
+        String[] parts = argument.replaceFirst("--?", "").split("=", 2);
+        Option option = option(argument, parts[0]);
         if (!option.valued) {
             values.put(option, "");
         } else if (parts.length == 2) {
@@ -93,11 +93,11 @@ final class MonOptions {
         } else if (rest.hasNext()) {
             values.put(option, rest.next());
         } else {
-            throw new UsageException(word + " needs a value");
+            throw new UsageException(argument + " needs a value");
         }
     }
 
-    private static Option option(String word, String name) throws UsageException {
+    private static Option option(String argument, String name) throws UsageException {
         if (name.equals("M") || name.equals("m4")) {
             throw new UsageException(
                     "-M is not supported: run m4 first, as in m4 FILE > mon.cf");
@@ -112,7 +112,7 @@ final class MonOptions {
         }
         throw new UsageException(
                 "there is no option %s; valid options: %s"
-                        .formatted(word, Option.names().collect(Collectors.joining(" "))));
+                        .formatted(argument, Option.names().collect(Collectors.joining(" "))));
     }
 
     boolean has(Option option) {

@@ -4,7 +4,7 @@ import io.aplomb.monitoring.cli.MonOptions.Option;
 import io.aplomb.monitoring.cli.MonOptions.UsageException;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.MonitorSettings;
-import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.model.MonitorSettings.Locations;
 import io.aplomb.monitoring.model.MonitorSettings.Traps;
 import io.aplomb.monitoring.mon.TimeValue;
 import java.util.OptionalLong;
@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 /** Command-line settings that override those in mon.cf. */
 final class MonOverrides {
 
-    private static final int LARGEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final MonOptions options;
 
@@ -21,17 +21,17 @@ final class MonOverrides {
     }
 
     /** Returns the configuration with the overrides applied. @throws UsageException if a number or duration is invalid */
-    MonitorConfig on(MonitorConfig config) throws UsageException {
+    MonitorConfig applyTo(MonitorConfig config) throws UsageException {
         MonitorSettings file = config.settings();
         int port = number(Option.TRAP_PORT, file.traps().port());
-        if (port > LARGEST_PORT) {
+        if (port > MAX_PORT) {
             throw new UsageException("-t: %d is not a valid port".formatted(port));
         }
         MonitorSettings settings =
                 new MonitorSettings(
-                        places(file.places()),
+                        locations(file.locations()),
                         randomStartMs(file.randomStartMs()),
-                        number(Option.PROCESSES, file.mostProcesses()),
+                        number(Option.PROCESSES, file.maxProcesses()),
                         number(Option.HISTORY, file.historyLength()),
                         file.startupAlertsOnReset(),
                         file.excluded(),
@@ -40,8 +40,8 @@ final class MonOverrides {
         return new MonitorConfig(settings, config.groups(), config.services());
     }
 
-    private Places places(Places file) {
-        return new Places(
+    private Locations locations(Locations file) {
+        return new Locations(
                 text(Option.BASE, file.base()),
                 text(Option.CONFIGURATION_FOLDER, file.configuration()),
                 text(Option.MONITORS, file.monitors()),

@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.cli;
 
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.monitoring.cli.MonOptions.UsageException;
 import io.aplomb.monitoring.node.MonitorNode;
 import java.io.IOException;
@@ -21,31 +21,31 @@ final class MonReload {
     }
 
     /** Validates a configuration without applying it. */
-    Outcome check(byte[] octets) {
+    ActionOutcome check(byte[] bytes) {
         try {
-            MonLoader.Loaded loaded = loader.load(octets);
-            return new Outcome(loaded.config().isPresent(), loaded.text());
-        } catch (UsageException wrong) {
-            return new Outcome(false, String.valueOf(wrong.getMessage()));
+            MonLoader.Loaded loaded = loader.load(bytes);
+            return new ActionOutcome(loaded.config().isPresent(), loaded.text());
+        } catch (UsageException e) {
+            return new ActionOutcome(false, String.valueOf(e.getMessage()));
         }
     }
 
     /** Reloads the file. Thread-safe; calls are serialized. */
-    synchronized Outcome reload() {
+    synchronized ActionOutcome reload() {
         try {
             MonLoader.Loaded loaded = loader.load();
             if (loaded.config().isEmpty()) {
                 LOG.error("new configuration refused, the running one stays\n{}", loaded.text());
-                return new Outcome(false, loaded.text());
+                return new ActionOutcome(false, loaded.text());
             }
-            node.become(loaded.config().get());
+            node.reload(loaded.config().get());
             LOG.info("configuration reloaded");
-            return new Outcome(
+            return new ActionOutcome(
                     true,
                     loaded.findings().isEmpty() ? "the configuration is in force" : loaded.text());
         } catch (IOException | UsageException unreadable) {
             LOG.error("cannot reload: {}", unreadable.toString());
-            return new Outcome(false, unreadable.toString());
+            return new ActionOutcome(false, unreadable.toString());
         }
     }
 }

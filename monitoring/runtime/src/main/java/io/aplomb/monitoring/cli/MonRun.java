@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.cli;
 
 import io.aplomb.api.event.EventKind;
-import io.aplomb.host.control.Desk;
+import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.logging.Logging;
 import io.aplomb.host.logging.Syslog;
@@ -30,7 +30,7 @@ public final class MonRun {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
     private static final String NAME = "aplomb mon";
-    private static final String USUAL_FILE = "/etc/mon/mon.cf";
+    private static final String DEFAULT_FILE = "/etc/mon/mon.cf";
     private static final int OK = 0;
     private static final int FAILED = 1;
 
@@ -52,9 +52,9 @@ public final class MonRun {
     }
 
     /** Runs the command with the arguments after {@code aplomb mon} and returns the exit code. */
-    public int run(List<String> words) {
+    public int run(List<String> arguments) {
         try {
-            MonOptions options = MonOptions.parse(words);
+            MonOptions options = MonOptions.parse(arguments);
             if (options.has(Option.HELP)) {
                 out.println(MonUsage.text());
                 return OK;
@@ -64,21 +64,21 @@ public final class MonRun {
                 return OK;
             }
             return run(options);
-        } catch (UsageException wrong) {
-            err.println(NAME + ": " + wrong.getMessage());
+        } catch (UsageException e) {
+            err.println(NAME + ": " + e.getMessage());
             err.println("see aplomb mon --help");
             return FAILED;
-        } catch (IOException refused) {
-            err.println(NAME + ": " + refused);
+        } catch (IOException e) {
+            err.println(NAME + ": " + e);
             return FAILED;
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return FAILED;
         }
     }
 
     private int run(MonOptions options) throws IOException, UsageException, InterruptedException {
-        Path file = Path.of(options.text(Option.FILE).orElse(USUAL_FILE)).toAbsolutePath();
+        Path file = Path.of(options.text(Option.FILE).orElse(DEFAULT_FILE)).toAbsolutePath();
         Optional<Daemon.Child> child = Daemon.child(environment);
         MonLoader loader = new MonLoader(file, new MonOverrides(options));
         MonLoader.Loaded loaded = loader.load();
@@ -108,13 +108,13 @@ public final class MonRun {
 
     private static Syslog syslog(MonitorConfig config) {
         int facility = Syslog.facility(config.settings().facility()).orElse(Syslog.DAEMON);
-        return new Syslog(Syslog.USUAL_SOCKET, facility, "aplomb-mon");
+        return new Syslog(Syslog.DEFAULT_SOCKET, facility, "aplomb-mon");
     }
 
     private int daemonize() throws IOException {
         return switch (Daemon.launch()) {
-            case Daemon.Outcome.Ready _ -> OK;
-            case Daemon.Outcome.Failed(String reason) -> {
+            case Daemon.LaunchResult.Ready _ -> OK;
+            case Daemon.LaunchResult.Failed(String reason) -> {
                 if (!reason.isEmpty()) {
                     err.println(NAME + ": " + reason);
                 }
@@ -131,19 +131,19 @@ public final class MonRun {
             Optional<Daemon.Child> child)
             throws IOException, InterruptedException {
         ProcessSignals requests = signals.get();
-        Path folder =
-                options.text(Option.STATE).map(Path::of).orElse(MonitorFolder.of(environment));
+        Path directory =
+                options.text(Option.STATE).map(Path::of).orElse(MonitorStateDirectory.of(environment));
         String machine = EventJournal.nodeName(environment);
         try (EventJournal events = EventJournal.open(environment, "mon");
-                MonitorFiles files = MonitorFiles.open(folder);
+                MonitorFiles files = MonitorFiles.open(directory);
                 MonitorNode node = MonitorNode.start(config, files, events, machine)) {
             if (options.has(Option.STOPPED)) {
-                LOG.info("{}", node.say(new Input.Run(false)).text());
+                LOG.info("{}", node.execute(new Input.Run(false)).text());
             }
             MonReload reload = new MonReload(loader, node);
-            try (var _ = Desk.open(environment, "mon", new MonAttendant(node, reload, file));
-                    var _ = MoncmdRun.serve(folder, new MonWords(node, reload))) {
-                String pidFile = config.settings().places().processId();
+            try (var _ = ControlSocket.open(environment, "mon", new MonManagedService(node, reload, file));
+                    var _ = MoncmdRun.serve(directory, new MonCommandRunner(node, reload))) {
+                String pidFile = config.settings().locations().processId();
                 if (!pidFile.isEmpty()) {
                     PidFile.write(Path.of(pidFile));
                 }
@@ -151,15 +151,15 @@ public final class MonRun {
                     child.get().ready();
                 }
                 LOG.info("monitoring {} services", config.services().size());
-                events.tell(EventKind.PROCESS_STARTED, NAME, "");
-                untilEnd(requests, reload);
-                events.tell(EventKind.PROCESS_STOPPED, NAME, "");
+                events.emit(EventKind.PROCESS_STARTED, NAME, "");
+                handleSignals(requests, reload);
+                events.emit(EventKind.PROCESS_STOPPED, NAME, "");
             }
         }
         return OK;
     }
 
-    private static void untilEnd(ProcessSignals requests, MonReload reload)
+    private static void handleSignals(ProcessSignals requests, MonReload reload)
             throws InterruptedException {
         while (true) {
             switch (requests.take()) {

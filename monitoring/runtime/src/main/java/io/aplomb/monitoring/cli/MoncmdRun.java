@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.cli;
 
-import io.aplomb.api.platform.Outcome;
-import io.aplomb.host.control.Captured;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
@@ -33,14 +33,14 @@ public final class MoncmdRun {
     }
 
     /** Opens the server socket, which only this process's user and root may use. */
-    static AdminServer serve(Path folder, MonWords words) throws IOException {
-        return AdminServer.open(folder.resolve(SOCKET), caller -> answer(caller, words));
+    static AdminServer serve(Path directory, MonCommandRunner arguments) throws IOException {
+        return AdminServer.open(directory.resolve(SOCKET), caller -> handle(caller, arguments));
     }
 
-    private static int answer(Caller caller, MonWords words) {
-        Outcome outcome =
-                words.answer(
-                        caller.request().words(),
+    private static int handle(Caller caller, MonCommandRunner arguments) {
+        ActionOutcome outcome =
+                arguments.execute(
+                        caller.request().arguments(),
                         caller.request().environment().getOrDefault(USER, "somebody"));
         if (!outcome.text().isEmpty()) {
             (outcome.done() ? caller.out() : caller.err()).println(outcome.text().strip());
@@ -49,27 +49,27 @@ public final class MoncmdRun {
     }
 
     /** Sends the command. Returns 1 if it fails. */
-    public int run(List<String> words) {
-        if (words.isEmpty() || words.getFirst().matches("-h|--help")) {
-            out.print(MonWords.USAGE);
-            return words.isEmpty() ? FAILED : OK;
+    public int run(List<String> arguments) {
+        if (arguments.isEmpty() || arguments.getFirst().matches("-h|--help")) {
+            out.print(MonCommandRunner.USAGE);
+            return arguments.isEmpty() ? FAILED : OK;
         }
-        boolean named = words.size() > 1 && words.getFirst().equals("--state");
-        Path folder = named ? Path.of(words.get(1)) : MonitorFolder.of(environment);
+        boolean named = arguments.size() > 1 && arguments.getFirst().equals("--state");
+        Path directory = named ? Path.of(arguments.get(1)) : MonitorStateDirectory.of(environment);
         try {
-            Captured.Answer answer =
-                    Captured.ask(
-                            folder.resolve(SOCKET),
-                            named ? words.subList(2, words.size()) : words,
+            BufferingCaller.CommandResult response =
+                    BufferingCaller.ask(
+                            directory.resolve(SOCKET),
+                            named ? arguments.subList(2, arguments.size()) : arguments,
                             Map.of(USER, environment.getOrDefault(USER, "somebody")));
-            out.print(answer.output());
-            err.print(answer.errors());
-            return answer.code();
-        } catch (IOException nobody) {
+            out.print(response.output());
+            err.print(response.errors());
+            return response.code();
+        } catch (IOException e) {
             err.println(
                     ("aplomb moncmd: no aplomb mon answers in %s: %s; specify its state"
  + " directory with --state")
-                            .formatted(folder, nobody.getMessage()));
+                            .formatted(directory, e.getMessage()));
             return FAILED;
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.node;
 
-import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.model.MonitorSettings.Locations;
 import io.aplomb.monitoring.watch.Effect;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,29 +18,29 @@ final class DowntimeLog {
     private DowntimeLog() {}
 
     /** Appends a line if the log is enabled. */
-    static void write(Places places, Effect.Recovered over, long nowMs) {
-        if (places.downtimeLog().isEmpty()) {
+    static void write(Locations locations, Effect.Recovered recovery, long nowMs) {
+        if (locations.downtimeLog().isEmpty()) {
             return;
         }
-        long beganS = over.firstFailureMs() / SECOND_MS;
+        long startS = recovery.firstFailureMs() / SECOND_MS;
         long nowS = nowMs / SECOND_MS;
         String line =
                 "%d %s %s %d %d %d %s\n"
                         .formatted(
                                 nowS,
-                                over.service().group(),
-                                over.service().service(),
-                                beganS,
-                                nowS - beganS,
-                                over.intervalMs() / SECOND_MS,
-                                over.summary());
-        Path file = ScriptPlaces.of(places).logs().resolve(places.downtimeLog());
+                                recovery.service().group(),
+                                recovery.service().service(),
+                                startS,
+                                nowS - startS,
+                                recovery.intervalMs() / SECOND_MS,
+                                recovery.summary());
+        Path file = MonPaths.of(locations).logs().resolve(locations.downtimeLog());
         try {
             var _ =
                     Files.writeString(
                             file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException refused) {
-            LOG.error("cannot write to {}: {}", file, refused.toString());
+        } catch (IOException e) {
+            LOG.error("cannot write to {}: {}", file, e.toString());
         }
     }
 }

@@ -2,9 +2,9 @@ package io.aplomb.monitoring.node;
 
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.EventSink;
-import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.base.Diagnostic;
-import io.aplomb.monitoring.availability.Expectation;
+import io.aplomb.monitoring.availability.AvailabilityObjective;
 import io.aplomb.monitoring.availability.LedgerLine;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.Service;
@@ -13,7 +13,7 @@ import io.aplomb.monitoring.watch.Effect;
 import io.aplomb.monitoring.watch.Input;
 import io.aplomb.monitoring.watch.Monitoring;
 import io.aplomb.monitoring.watch.Now;
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import io.aplomb.monitoring.watch.ServiceView;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -41,26 +41,26 @@ public final class MonitorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
     /** Interval at which the ledger is marked as valid. A crash loses at most this much measurement. */
-    private static final long MARK_MS = 5_000;
+    private static final long CHECKPOINT_INTERVAL_MS = 5_000;
 
     private static final long NS_PER_MS = 1_000_000;
-    private static final long LAST_PATIENCE_MS = 10_000;
+    private static final long CALL_TIMEOUT_MS = 10_000;
 
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final MonitorFiles files;
     private final EventSink events;
-    private final Messengers messengers;
+    private final BuiltInAlerts builtInAlerts;
     private final Thread thread;
 
     // Confined to the monitoring thread.
-    private final Map<ServiceName, Presence> presences = new HashMap<>();
+    private final Map<ServiceName, AvailabilityState> states = new HashMap<>();
     private final Deque<String> alerts = new ArrayDeque<>();
     private final Deque<String> failures = new ArrayDeque<>();
     private MonitorConfig config;
     private Monitoring monitoring;
-    private Runs runs;
+    private MonProgramRunner runner;
     private Optional<TrapSocket> traps;
-    private long markedMs;
+    private long lastCheckpointMs;
     private boolean changed;
     private boolean closing;
 
@@ -69,10 +69,10 @@ public final class MonitorNode implements AutoCloseable {
         this.config = config;
         this.files = files;
         this.events = events;
-        this.messengers = new Messengers(machine);
+        this.builtInAlerts = new BuiltInAlerts(machine);
         this.monitoring =
-                new Monitoring(config, files.memory(), now(), new SecureRandom().nextLong());
-        this.runs = runs(config);
+                new Monitoring(config, files.loadState(), now(), new SecureRandom().nextLong());
+        this.runner = runner(config);
         this.traps = traps(config);
         this.thread = Thread.ofPlatform().name("monitoring").unstarted(this::run);
     }
@@ -82,20 +82,20 @@ public final class MonitorNode implements AutoCloseable {
             MonitorConfig config, MonitorFiles files, EventSink events, String machine)
             throws IOException {
         MonitorNode node = new MonitorNode(config, files, events, machine);
-        node.tasks.add(() -> node.begin(true));
+        node.tasks.add(() -> node.activate(true));
         node.thread.start();
         return node;
     }
 
     /** Returns diagnostics for the monitors and alerts that cannot run on this machine. */
     public static List<Diagnostic> check(MonitorConfig config) {
-        return Programs.check(config);
+        return MonProgramResolver.check(config);
     }
 
-    private Runs runs(MonitorConfig of) {
-        return new Runs(
-                ScriptPlaces.of(of.settings().places()),
-                messengers,
+    private MonProgramRunner runner(MonitorConfig of) {
+        return new MonProgramRunner(
+                MonPaths.of(of.settings().locations()),
+                builtInAlerts,
                 answer -> tasks.add(() -> on(answer)));
     }
 
@@ -106,12 +106,12 @@ public final class MonitorNode implements AutoCloseable {
                         .anyMatch(
                                 each ->
                                         each.monitor().isEmpty()
-                                                || each.rhythm().trapTimeoutMs() > 0);
+                                                || each.schedule().trapTimeoutMs() > 0);
         return wanted
                 ? Optional.of(
                         TrapSocket.open(
                                 of.settings().traps(),
-                                TrapSenders.read(ScriptPlaces.authority(of.settings().places())),
+                                TrapSenders.read(MonPaths.authFile(of.settings().locations())),
                                 trap -> tasks.add(() -> on(trap))))
                 : Optional.empty();
     }
@@ -121,100 +121,100 @@ public final class MonitorNode implements AutoCloseable {
     }
 
     /** Executes a command and waits for its reply. */
-    public Outcome say(Input order) {
-        return ask(() -> on(order));
+    public ActionOutcome execute(Input command) {
+        return callOnThread(() -> on(command));
     }
 
     /** Returns the status of all services. */
     public List<ServiceView> views() {
-        return ask(() -> monitoring.views(now()));
+        return callOnThread(() -> monitoring.views(now()));
     }
 
     /** Returns whether checks are running. */
     public boolean isRunning() {
-        return ask(() -> monitoring.isRunning());
+        return callOnThread(() -> monitoring.isRunning());
     }
 
     /** Returns the current configuration. */
     public MonitorConfig config() {
-        return ask(() -> config);
+        return callOnThread(() -> config);
     }
 
     /** Returns the recent alerts in Mon's format: type, group, service, epoch second, program, summary. */
     public List<String> alertHistory() {
-        return ask(() -> List.copyOf(alerts));
+        return callOnThread(() -> List.copyOf(alerts));
     }
 
     /** Returns the recent failures: group, service, epoch second, summary. */
     public List<String> failureHistory() {
-        return ask(() -> List.copyOf(failures));
+        return callOnThread(() -> List.copyOf(failures));
     }
 
     /** Applies a new configuration, keeping the state of the services that remain. */
-    public void become(MonitorConfig next) {
+    public void reload(MonitorConfig next) {
         boolean _ =
-                ask(
+                callOnThread(
                         () -> {
-                            runs.close();
+                            runner.close();
                             traps.ifPresent(TrapSocket::close);
                             monitoring =
                                     new Monitoring(
                                             next,
-                                            monitoring.memory(),
+                                            monitoring.state(),
                                             now(),
                                             new SecureRandom().nextLong());
                             config = next;
-                            runs = runs(next);
+                            runner = runner(next);
                             try {
                                 traps = traps(next);
-                            } catch (IOException refused) {
+                            } catch (IOException e) {
                                 traps = Optional.empty();
-                                LOG.error("{}", refused.getMessage());
+                                LOG.error("{}", e.getMessage());
                             }
-                            begin(next.settings().startupAlertsOnReset());
+                            activate(next.settings().startupAlertsOnReset());
                             return true;
                         });
     }
 
-    private <T> T ask(Supplier<T> question) {
+    private <T> T callOnThread(Supplier<T> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         tasks.add(
                 () -> {
                     try {
-                        answer.complete(question.get());
-                    } catch (RuntimeException defect) {
-                        answer.completeExceptionally(defect);
+                        answer.complete(task.get());
+                    } catch (RuntimeException e) {
+                        answer.completeExceptionally(e);
                     }
                 });
-        return answer.orTimeout(LAST_PATIENCE_MS, TimeUnit.MILLISECONDS).join();
+        return answer.orTimeout(CALL_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
     }
 
-    private void begin(boolean startupAlerts) {
+    private void activate(boolean startupAlerts) {
         long atMs = now().ms();
         List<LedgerLine> lines = new ArrayList<>();
         for (Service service : config.services()) {
             lines.add(expected(service, atMs));
         }
-        presences.keySet().removeIf(name -> config.service(name).isEmpty() && gone(name, lines));
-        note(lines);
+        states.keySet().removeIf(name -> config.service(name).isEmpty() && recordRemoved(name, lines));
+        appendToLedger(lines);
         if (startupAlerts) {
-            carryOut(monitoring.startupAlerts(now()));
+            applyEffects(monitoring.startupAlerts(now()));
         }
     }
 
-    private static boolean gone(ServiceName name, List<LedgerLine> lines) {
-        lines.add(new LedgerLine.Changed(now().ms(), name, Presence.UNKNOWN, false));
+    private static boolean recordRemoved(ServiceName name, List<LedgerLine> lines) {
+        lines.add(new LedgerLine.Changed(now().ms(), name, AvailabilityState.UNKNOWN, false));
         return true;
     }
 
     private static LedgerLine expected(Service service, long atMs) {
-        return new LedgerLine.Expected(
+        return new LedgerLine.ObjectiveSet(
                 atMs,
                 service.name(),
-                new Expectation(
+                new AvailabilityObjective(
                         service.objective().layer(),
                         service.objective().target(),
-                        service.rhythm().intervalMs()));
+                        service.schedule().intervalMs()));
     }
 
     private void run() {
@@ -222,82 +222,82 @@ public final class MonitorNode implements AutoCloseable {
             while (!closing) {
                 step();
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException e) {
             LOG.debug("monitoring thread interrupted");
         }
     }
 
     private void step() throws InterruptedException {
         long tickMs = now().tickMs();
-        long markMs = markedMs + MARK_MS;
-        long waitMs = Math.min(monitoring.nextMs(), markMs) - tickMs;
+        long nextCheckpointMs = lastCheckpointMs + CHECKPOINT_INTERVAL_MS;
+        long waitMs = Math.min(monitoring.nextMs(), nextCheckpointMs) - tickMs;
         Runnable task = tasks.poll(Math.max(0, waitMs), TimeUnit.MILLISECONDS);
         try {
             if (task != null) {
                 task.run();
             }
             if (!closing && monitoring.nextMs() <= now().tickMs()) {
-                Outcome _ = on(new Input.Tick());
+                ActionOutcome _ = on(new Input.Tick());
             }
-            if (now().tickMs() >= markMs) {
-                mark();
+            if (now().tickMs() >= nextCheckpointMs) {
+                checkpoint();
             }
-        } catch (RuntimeException defect) {
+        } catch (RuntimeException e) {
             // A bug that affects one service must not stop the others.
-            LOG.error("internal error in the monitoring thread", defect);
+            LOG.error("internal error in the monitoring thread", e);
         }
     }
 
-    private void mark() {
-        markedMs = now().tickMs();
+    private void checkpoint() {
+        lastCheckpointMs = now().tickMs();
         try {
-            files.measured(now().ms());
+            files.markValidUntil(now().ms());
             if (changed) {
                 changed = false;
-                files.remember(monitoring.memory());
+                files.saveState(monitoring.state());
             }
-            if (files.isLarge()) {
-                files.sumUp(now().ms());
+            if (files.needsCompaction()) {
+                files.compact(now().ms());
                 List<LedgerLine> lines = new ArrayList<>();
-                presences.forEach(
+                states.forEach(
                         (name, presence) ->
                                 lines.add(
                                         new LedgerLine.Changed(now().ms(), name, presence, true)));
-                files.note(lines);
+                files.appendLines(lines);
             }
-        } catch (IOException refused) {
-            LOG.error("cannot write the availability data: {}", refused.toString());
+        } catch (IOException e) {
+            LOG.error("cannot write the availability data: {}", e.toString());
         }
     }
 
-    private Outcome on(Input input) {
-        return carryOut(monitoring.on(input, now()));
+    private ActionOutcome on(Input input) {
+        return applyEffects(monitoring.on(input, now()));
     }
 
-    private Outcome carryOut(List<Effect> effects) {
-        Outcome outcome = new Outcome(true, "");
+    private ActionOutcome applyEffects(List<Effect> effects) {
+        ActionOutcome outcome = new ActionOutcome(true, "");
         List<LedgerLine> lines = new ArrayList<>();
-        List<Effect.Measured> turns = new ArrayList<>();
+        List<Effect.Measured> stateChanges = new ArrayList<>();
         for (Effect effect : effects) {
-            changed |= !(effect instanceof Effect.Ask);
+            changed |= !(effect instanceof Effect.RunMonitor);
             switch (effect) {
-                case Effect.Ask ask -> runs.ask(ask);
-                case Effect.Tell tell -> {
-                    remember(alerts, alertLine(tell));
-                    runs.tell(tell);
+                case Effect.RunMonitor runMonitor -> runner.startMonitor(runMonitor);
+                case Effect.RunAlert alert -> {
+                    addToHistory(alerts, alertLine(alert));
+                    runner.startAlert(alert);
                 }
                 case Effect.Measured measured -> {
                     lines.add(
                             new LedgerLine.Changed(
                                     now().ms(), measured.service(), measured.presence(), false));
-                    turns.add(measured);
+                    stateChanges.add(measured);
                 }
                 case Effect.Failed failed -> {
-                    remember(failures, failed.text());
+                    addToHistory(failures, failed.text());
                     LOG.warn("failure for {}", failed.text());
                 }
                 case Effect.Recovered recovered ->
-                        DowntimeLog.write(config.settings().places(), recovered, now().ms());
+                        DowntimeLog.write(config.settings().locations(), recovered, now().ms());
                 case Effect.Log log -> {
                     if (log.warning()) {
                         LOG.warn("{}", log.text());
@@ -305,59 +305,59 @@ public final class MonitorNode implements AutoCloseable {
                         LOG.info("{}", log.text());
                     }
                 }
-                case Effect.Reply reply -> outcome = new Outcome(reply.done(), reply.text());
+                case Effect.Reply reply -> outcome = new ActionOutcome(reply.success(), reply.text());
             }
         }
-        note(lines);
+        appendToLedger(lines);
         // Emit events after the ledger is written, so that listeners find the change in it.
-        turns.forEach(this::turned);
+        stateChanges.forEach(this::emitStateChange);
         return outcome;
     }
 
-    private void remember(Deque<String> history, String line) {
+    private void addToHistory(Deque<String> history, String line) {
         history.addLast(line);
         while (history.size() > Math.max(1, config.settings().historyLength())) {
             history.removeFirst();
         }
     }
 
-    private static String alertLine(Effect.Tell tell) {
+    private static String alertLine(Effect.RunAlert alert) {
         String kind =
-                switch (tell.kind()) {
+                switch (alert.kind()) {
                     case "failure" -> "alert";
-                    default -> tell.kind() + "alert";
+                    default -> alert.kind() + "alert";
                 };
         return "%s %s %s %d %s (%s) %s"
                 .formatted(
                         kind,
-                        tell.service().group(),
-                        tell.service().service(),
-                        tell.atMs() / 1000,
-                        tell.alert().program(),
-                        String.join(" ", tell.alert().words()),
-                        Letters.summary(tell));
+                        alert.service().group(),
+                        alert.service().service(),
+                        alert.atMs() / 1000,
+                        alert.alert().program(),
+                        String.join(" ", alert.alert().arguments()),
+                        ServiceAlertMessages.summary(alert));
     }
 
     /** Reports a state change to the timeline. */
-    private void turned(Effect.Measured measured) {
-        Presence before =
+    private void emitStateChange(Effect.Measured measured) {
+        AvailabilityState before =
                 Objects.requireNonNullElse(
-                        presences.put(measured.service(), measured.presence()), Presence.UNKNOWN);
-        if (measured.presence() == Presence.DOWN) {
-            events.tell(EventKind.SERVICE_DOWN, measured.service().toString(), measured.summary());
-        } else if (before == Presence.DOWN) {
-            events.tell(EventKind.SERVICE_BACK, measured.service().toString(), "");
+                        states.put(measured.service(), measured.presence()), AvailabilityState.UNKNOWN);
+        if (measured.presence() == AvailabilityState.DOWN) {
+            events.emit(EventKind.SERVICE_DOWN, measured.service().toString(), measured.summary());
+        } else if (before == AvailabilityState.DOWN) {
+            events.emit(EventKind.SERVICE_BACK, measured.service().toString(), "");
         }
     }
 
-    private void note(List<LedgerLine> lines) {
+    private void appendToLedger(List<LedgerLine> lines) {
         if (lines.isEmpty()) {
             return;
         }
         try {
-            files.note(lines);
-        } catch (IOException refused) {
-            LOG.error("cannot write the availability data: {}", refused.toString());
+            files.appendLines(lines);
+        } catch (IOException e) {
+            LOG.error("cannot write the availability data: {}", e.toString());
         }
     }
 
@@ -367,20 +367,20 @@ public final class MonitorNode implements AutoCloseable {
         tasks.add(
                 () -> {
                     closing = true;
-                    runs.close();
+                    runner.close();
                     traps.ifPresent(TrapSocket::close);
                     changed = true;
-                    mark();
-                    note(List.of(new LedgerLine.Ended(now().ms())));
+                    checkpoint();
+                    appendToLedger(List.of(new LedgerLine.Ended(now().ms())));
                 });
         try {
-            if (!thread.join(java.time.Duration.ofMillis(LAST_PATIENCE_MS))) {
+            if (!thread.join(java.time.Duration.ofMillis(CALL_TIMEOUT_MS))) {
                 thread.interrupt();
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        messengers.close();
+        builtInAlerts.close();
         files.close();
     }
 }

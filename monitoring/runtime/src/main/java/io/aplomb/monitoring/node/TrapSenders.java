@@ -16,7 +16,7 @@ record TrapSenders(List<Sender> senders) {
     /** One entry of the trap section. */
     record Sender(String host, String user, String password) {
 
-        boolean mayBe(String address, String name, String secret) {
+        boolean permits(String address, String name, String secret) {
             return (host.equals(ANY) || host.equals(address))
                     && (user.equals(ANY)
                             || (user.equals(name)
@@ -52,7 +52,7 @@ record TrapSenders(List<Sender> senders) {
         return InetAddress.getByName(host).getHostAddress();
     }
 
-    boolean mayBe(String address, String name, String secret) {
-        return senders.stream().anyMatch(each -> each.mayBe(address, name, secret));
+    boolean permits(String address, String name, String secret) {
+        return senders.stream().anyMatch(each -> each.permits(address, name, secret));
     }
 }

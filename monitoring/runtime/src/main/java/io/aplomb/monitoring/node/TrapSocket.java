@@ -24,49 +24,49 @@ final class TrapSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
     /** Mon's port, registered with IANA. */
-    private static final int USUAL_PORT = 2583;
+    private static final int DEFAULT_PORT = 2583;
 
-    private static final int LARGEST = 65_535;
+    private static final int MAX_DATAGRAM_BYTES = 65_535;
     private static final Pattern LINE = Pattern.compile("(\\w+)='?(.*?)'?");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([0-9a-f]{2})");
 
     private final DatagramSocket socket;
     private final TrapSenders senders;
-    private final Consumer<Input.Trapped> taker;
+    private final Consumer<Input.TrapReceived> listener;
 
-    private TrapSocket(DatagramSocket socket, TrapSenders senders, Consumer<Input.Trapped> taker) {
+    private TrapSocket(DatagramSocket socket, TrapSenders senders, Consumer<Input.TrapReceived> listener) {
         this.socket = socket;
         this.senders = senders;
-        this.taker = taker;
+        this.listener = listener;
     }
 
-    /** Starts listening. @param taker receives the traps on the socket's thread */
-    static TrapSocket open(Traps where, TrapSenders senders, Consumer<Input.Trapped> taker)
+    /** Starts listening. @param listener receives the traps on the socket's thread */
+    static TrapSocket open(Traps settings, TrapSenders senders, Consumer<Input.TrapReceived> listener)
             throws IOException {
-        int port = where.port() == 0 ? USUAL_PORT : where.port();
+        int port = settings.port() == 0 ? DEFAULT_PORT : settings.port();
         InetSocketAddress address =
-                where.address().isEmpty()
+                settings.address().isEmpty()
                         ? new InetSocketAddress(port)
-                        : new InetSocketAddress(where.address(), port);
+                        : new InetSocketAddress(settings.address(), port);
         try {
-            TrapSocket traps = new TrapSocket(new DatagramSocket(address), senders, taker);
+            TrapSocket traps = new TrapSocket(new DatagramSocket(address), senders, listener);
             Thread _ = Thread.ofVirtual().name("traps").start(traps::listen);
             return traps;
-        } catch (IOException taken) {
+        } catch (IOException e) {
             throw new IOException(
                     "cannot listen for traps on %s: %s; specify another port with -t"
-                            .formatted(address, taken.getMessage()),
-                    taken);
+                            .formatted(address, e.getMessage()),
+                    e);
         }
     }
 
     private void listen() {
-        DatagramPacket packet = new DatagramPacket(new byte[LARGEST], LARGEST);
+        DatagramPacket packet = new DatagramPacket(new byte[MAX_DATAGRAM_BYTES], MAX_DATAGRAM_BYTES);
         while (!socket.isClosed()) {
             try {
-                packet.setLength(LARGEST);
+                packet.setLength(MAX_DATAGRAM_BYTES);
                 socket.receive(packet);
-                take(packet);
+                handle(packet);
             } catch (IOException failure) {
                 if (!socket.isClosed()) {
                     LOG.warn("a trap was lost: {}", failure.toString());
@@ -75,22 +75,22 @@ final class TrapSocket implements AutoCloseable {
         }
     }
 
-    private void take(DatagramPacket packet) {
+    private void handle(DatagramPacket packet) {
         String text = new String(packet.getData(), 0, packet.getLength(), StandardCharsets.UTF_8);
         Map<String, String> tags = tags(text);
         String from = packet.getAddress().getHostAddress();
         String user = tags.getOrDefault("usr", "");
-        if (!senders.mayBe(from, user, tags.getOrDefault("pas", ""))) {
+        if (!senders.permits(from, user, tags.getOrDefault("pas", ""))) {
             LOG.warn("{} may not send traps as '{}'", from, user);
             return;
         }
-        Optional<Input.Trapped> trap = trap(tags);
+        Optional<Input.TrapReceived> trap = trap(tags);
         if (trap.isEmpty()) {
             LOG.warn("trap from {} lacks a group, service or status", from);
             return;
         }
         LOG.info("trap from {} for {}", from, trap.get().service());
-        taker.accept(trap.get());
+        listener.accept(trap.get());
     }
 
     private static Map<String, String> tags(String text) {
@@ -112,7 +112,7 @@ final class TrapSocket implements AutoCloseable {
         return tags;
     }
 
-    private static Optional<Input.Trapped> trap(Map<String, String> tags) {
+    private static Optional<Input.TrapReceived> trap(Map<String, String> tags) {
         String status = tags.getOrDefault("sta", "");
         if (!status.matches("\\d{1,3}") || !tags.containsKey("grp") || !tags.containsKey("svc")) {
             return Optional.empty();
@@ -121,7 +121,7 @@ final class TrapSocket implements AutoCloseable {
                 new ServiceName(tags.getOrDefault("grp", ""), tags.getOrDefault("svc", ""));
         String summary = tags.getOrDefault("sum", "").stripTrailing();
         return Optional.of(
-                new Input.Trapped(
+                new Input.TrapReceived(
                         name,
                         Integer.parseInt(status),
                         summary + "\n\n" + tags.getOrDefault("dtl", "")));

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Database monitors. Without a user, they only check that the server accepts connections. With a user, they log in and run a query through the installed JDBC driver ({@link Drivers}). */
+/** Database monitors. Without a user, they only check that the server accepts connections. With a user, they log in and run a query through the installed JDBC driver ({@link JdbcQuery}). */
 final class DatabaseProbes {
 
     private static final int MYSQL = 3306;
     private static final int POSTGRESQL = 5432;
-    private static final int LARGEST_GREETING = 8192;
+    private static final int MAX_GREETING_BYTES = 8192;
     private static final int REFUSED = 0xff;
     private static final int PROTOCOL_3 = 196_608;
-    private static final Set<String> VALUED =
+    private static final Set<String> VALUE_OPTIONS =
             Set.of("mode", "port", "username", "password", "database", "timeout", "query");
 
     /** SQLSTATE classes of errors that show that the server is up but rejects the user or database. */
@@ -28,36 +28,36 @@ final class DatabaseProbes {
     private DatabaseProbes() {}
 
     /** Creates {@code msql-mysql.monitor --mode mysql [--port n] [--username u --password p --database d] [--timeout seconds]}. {@code --query} is an extension. */
-    static Probe mysql(List<String> words) throws WordsException {
-        Words read = Words.of(words, VALUED, Set.of());
-        if (!read.text("mode").orElse("mysql").equalsIgnoreCase("mysql")) {
-            throw new WordsException("only --mode mysql is supported");
+    static Probe mysql(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, VALUE_OPTIONS, Set.of());
+        if (!options.text("mode").orElse("mysql").equalsIgnoreCase("mysql")) {
+            throw new InvalidArgumentsException("only --mode mysql is supported");
         }
-        int port = read.port("port", MYSQL);
-        int timeoutMs = read.timeoutMs("timeout", 60);
-        Optional<Drivers> driver = Drivers.of("mariadb", read, port, timeoutMs);
+        int port = options.port("port", MYSQL);
+        int timeoutMs = options.timeoutMs("timeout", 60);
+        Optional<JdbcQuery> driver = JdbcQuery.of("mariadb", options, port, timeoutMs);
         return hosts ->
-                EachHost.ask(
+                ParallelHostCheck.check(
                         hosts,
                         host ->
                                 driver.isPresent()
-                                        ? driver.get().ask(host)
+                                        ? driver.get().run(host)
                                         : mysql(host, port, timeoutMs));
     }
 
     /** Reads the server's greeting, which contains its version or an error. */
     private static String mysql(String host, int port, int timeoutMs) throws IOException {
-        try (Socket socket = Lines.connect(host, port, timeoutMs)) {
+        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
             InputStream in = socket.getInputStream();
-            byte[] head = Lines.octets(in, 4);
+            byte[] head = ProbeSockets.readFully(in, 4);
             int length = (head[0] & 0xff) | (head[1] & 0xff) << 8 | (head[2] & 0xff) << 16;
-            if (length < 2 || length > LARGEST_GREETING) {
-                throw new WrongAnswerException("not a MySQL or MariaDB server");
+            if (length < 2 || length > MAX_GREETING_BYTES) {
+                throw new UnexpectedResponseException("not a MySQL or MariaDB server");
             }
-            byte[] greeting = Lines.octets(in, length);
+            byte[] greeting = ProbeSockets.readFully(in, length);
             if ((greeting[0] & 0xff) == REFUSED) {
                 String text = new String(greeting, 3, greeting.length - 3, StandardCharsets.UTF_8);
-                throw new WrongAnswerException(text);
+                throw new UnexpectedResponseException(text);
             }
             int end = 1;
             while (end < greeting.length && greeting[end] != 0) {
@@ -68,26 +68,26 @@ final class DatabaseProbes {
     }
 
     /** Creates {@code postgresql.monitor}, which has the same options as the MySQL monitor. */
-    static Probe postgresql(List<String> words) throws WordsException {
-        Words read = Words.of(words, VALUED, Set.of());
-        int port = read.port("port", POSTGRESQL);
-        int timeoutMs = read.timeoutMs("timeout", 60);
-        Optional<Drivers> driver = Drivers.of("postgresql", read, port, timeoutMs);
+    static Probe postgresql(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, VALUE_OPTIONS, Set.of());
+        int port = options.port("port", POSTGRESQL);
+        int timeoutMs = options.timeoutMs("timeout", 60);
+        Optional<JdbcQuery> driver = JdbcQuery.of("postgresql", options, port, timeoutMs);
         return hosts ->
-                EachHost.ask(
+                ParallelHostCheck.check(
                         hosts,
                         host ->
                                 driver.isPresent()
-                                        ? driver.get().ask(host)
+                                        ? driver.get().run(host)
                                         : postgresql(host, port, timeoutMs));
     }
 
     /** Sends a startup message and checks the response, as pg_isready(1) does. */
     private static String postgresql(String host, int port, int timeoutMs) throws IOException {
-        byte[] words = "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
-        ByteBuffer startup = ByteBuffer.allocate(8 + words.length);
-        startup.putInt(startup.capacity()).putInt(PROTOCOL_3).put(words);
-        try (Socket socket = Lines.connect(host, port, timeoutMs)) {
+        byte[] arguments = "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
+        ByteBuffer startup = ByteBuffer.allocate(8 + arguments.length);
+        startup.putInt(startup.capacity()).putInt(PROTOCOL_3).put(arguments);
+        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
             socket.getOutputStream().write(startup.array());
             InputStream in = socket.getInputStream();
             int kind = in.read();
@@ -95,16 +95,16 @@ final class DatabaseProbes {
                 return "accepting connections";
             }
             if (kind != 'E') {
-                throw new WrongAnswerException("not a PostgreSQL server");
+                throw new UnexpectedResponseException("not a PostgreSQL server");
             }
-            int length = ByteBuffer.wrap(Lines.octets(in, 4)).getInt() - 4;
-            if (length < 1 || length > LARGEST_GREETING) {
-                throw new WrongAnswerException("not a PostgreSQL server");
+            int length = ByteBuffer.wrap(ProbeSockets.readFully(in, 4)).getInt() - 4;
+            if (length < 1 || length > MAX_GREETING_BYTES) {
+                throw new UnexpectedResponseException("not a PostgreSQL server");
             }
-            String error = new String(Lines.octets(in, length), StandardCharsets.UTF_8);
+            String error = new String(ProbeSockets.readFully(in, length), StandardCharsets.UTF_8);
             String state = field(error, 'C');
             if (ALIVE.stream().noneMatch(state::startsWith)) {
-                throw new WrongAnswerException(field(error, 'M'));
+                throw new UnexpectedResponseException(field(error, 'M'));
             }
             return "accepting connections";
         }

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.util.Hashtable;
 import java.util.List;
@@ -20,23 +20,23 @@ record LdapProbe(
         int port, int timeoutMs, String base, String filter, String attribute, String value) {
 
     private static final int LDAP = 389;
-    private static final int MOST_ENTRIES = 1000;
+    private static final int MAX_ENTRIES = 1000;
 
-    static Probe of(List<String> words) throws WordsException {
-        Words read =
-                Words.of(
-                        words,
+    static Probe of(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options =
+                ProbeArguments.of(
+                        arguments,
                         Set.of("port", "basedn", "filter", "attribute", "value", "timeout"),
                         Set.of("verbose"));
         LdapProbe probe =
                 new LdapProbe(
-                        read.port("port", LDAP),
-                        read.timeoutMs("timeout", 30),
-                        read.text("basedn").orElse(""),
-                        read.text("filter").orElse("objectClass=*"),
-                        read.text("attribute").orElse(""),
-                        read.text("value").orElse(""));
-        return hosts -> EachHost.ask(hosts, probe::ask);
+                        options.port("port", LDAP),
+                        options.timeoutMs("timeout", 30),
+                        options.text("basedn").orElse(""),
+                        options.text("filter").orElse("objectClass=*"),
+                        options.text("attribute").orElse(""),
+                        options.text("value").orElse(""));
+        return hosts -> ParallelHostCheck.check(hosts, probe::checkHost);
     }
 
     // JNDI requires a Hashtable.
@@ -51,7 +51,7 @@ record LdapProbe(
         return environment;
     }
 
-    private String ask(String host) throws IOException {
+    private String checkHost(String host) throws IOException {
         try {
             DirContext directory = new InitialDirContext(environment(host));
             try {
@@ -61,7 +61,7 @@ record LdapProbe(
             }
         } catch (NamingException failure) {
             Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
-            throw new WrongAnswerException(String.valueOf(cause.getMessage()));
+            throw new UnexpectedResponseException(String.valueOf(cause.getMessage()));
         }
     }
 
@@ -69,23 +69,23 @@ record LdapProbe(
     private String search(DirContext directory) throws NamingException, IOException {
         SearchControls controls = new SearchControls();
         controls.setSearchScope(SearchControls.SUBTREE_SCOPE);
-        controls.setCountLimit(MOST_ENTRIES);
+        controls.setCountLimit(MAX_ENTRIES);
         controls.setTimeLimit(timeoutMs);
         NamingEnumeration<SearchResult> found =
                 directory.search(base, "(" + filter.replaceAll("^\\(|\\)$", "") + ")", controls);
         int entries = 0;
-        while (entries < MOST_ENTRIES && found.hasMore()) {
+        while (entries < MAX_ENTRIES && found.hasMore()) {
             SearchResult entry = found.next();
             entries++;
-            Attribute has = entry.getAttributes().get(attribute);
-            if (!attribute.isEmpty() && (has == null || !has.contains(value))) {
-                throw new WrongAnswerException(
+            Attribute actual = entry.getAttributes().get(attribute);
+            if (!attribute.isEmpty() && (actual == null || !actual.contains(value))) {
+                throw new UnexpectedResponseException(
                         "%s has no %s=%s".formatted(entry.getName(), attribute, value));
             }
         }
         found.close();
         if (entries == 0) {
-            throw new WrongAnswerException("no entries found under " + base);
+            throw new UnexpectedResponseException("no entries found under " + base);
         }
         return "%d entries".formatted(entries);
     }

@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.monitoring.probe.Probe.Answer;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.Probe.Result;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,11 +21,11 @@ final class MachineProbes {
     private static final Path PROC = Path.of("/proc");
     private static final Path SENSORS = Path.of("/sys/class/hwmon");
     private static final int PERCENT = 100;
-    private static final int USUAL_LIMIT = 90;
+    private static final int DEFAULT_LIMIT_PERCENT = 90;
     private static final int MILLI = 1000;
 
     /** Cap on a sensor's limit, because faulty sensors report higher ones. */
-    private static final int HIGHEST_DEGREES = 120;
+    private static final int MAX_DEGREES = 120;
 
     private static final Pattern PROCESS = Pattern.compile("(.+?):(\\d*)-(\\d*)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}(\\.\\d{1,6})?");
@@ -35,51 +35,51 @@ final class MachineProbes {
 
     private MachineProbes() {}
 
-    private static double number(String word) throws WordsException {
-        if (!NUMBER.matcher(word).matches()) {
-            throw new WordsException("'%s' is not a number".formatted(word));
+    private static double number(String argument) throws InvalidArgumentsException {
+        if (!NUMBER.matcher(argument).matches()) {
+            throw new InvalidArgumentsException("'%s' is not a number".formatted(argument));
         }
-        return Double.parseDouble(word);
+        return Double.parseDouble(argument);
     }
 
     /** Creates {@code loadavg.monitor 1min 5min 15min [percent]}, which checks the load and the combined use of memory and swap. */
-    static Probe load(List<String> words) throws WordsException {
-        List<String> limits = Words.of(words, Set.of(), Set.of()).others();
+    static Probe load(List<String> arguments) throws InvalidArgumentsException {
+        List<String> limits = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
         if (limits.size() < 3 || limits.size() > 4) {
-            throw new WordsException(
+            throw new InvalidArgumentsException(
                     "specify the maximum load over 1, 5 and 15 minutes, such as 8 6 4");
         }
         double[] highest = new double[3];
         for (int i = 0; i < highest.length; i++) {
             highest[i] = number(limits.get(i));
         }
-        double memory = limits.size() == 4 ? number(limits.get(3)) : USUAL_LIMIT;
+        double memory = limits.size() == 4 ? number(limits.get(3)) : DEFAULT_LIMIT_PERCENT;
         return _ -> {
-            List<String> bad = new ArrayList<>();
+            List<String> problems = new ArrayList<>();
             String[] loads = read(PROC.resolve("loadavg")).split(" ", -1);
             for (int i = 0; i < highest.length; i++) {
                 if (Double.parseDouble(loads[i]) > highest[i]) {
-                    bad.add("load %s > %s".formatted(loads[i], limits.get(i)));
+                    problems.add("load %s > %s".formatted(loads[i], limits.get(i)));
                 }
             }
             double used = memoryInUse(true);
             if (used > memory) {
-                bad.add(String.format(Locale.ROOT, "Swap+RAM Use: %.0f%% > %.0f%%", used, memory));
+                problems.add(String.format(Locale.ROOT, "Swap+RAM Use: %.0f%% > %.0f%%", used, memory));
             }
-            return answer(bad, "load %s %s %s".formatted(loads[0], loads[1], loads[2]));
+            return result(problems, "load %s %s %s".formatted(loads[0], loads[1], loads[2]));
         };
     }
 
     /** Creates {@code memory.monitor [percent]}, which checks the memory in use, excluding reclaimable memory. */
-    static Probe memory(List<String> words) throws WordsException {
-        List<String> limits = Words.of(words, Set.of(), Set.of()).others();
-        double highest = limits.isEmpty() ? USUAL_LIMIT : number(limits.getFirst());
+    static Probe memory(List<String> arguments) throws InvalidArgumentsException {
+        List<String> limits = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
+        double highest = limits.isEmpty() ? DEFAULT_LIMIT_PERCENT : number(limits.getFirst());
         return _ -> {
             String used =
                     String.format(Locale.ROOT, "%.0f%% of the memory in use", memoryInUse(false));
             return memoryInUse(false) > highest
-                    ? Answer.bad(used + "\n")
-                    : Answer.good(used + "\n");
+                    ? Result.failure(used + "\n")
+                    : Result.success(used + "\n");
         };
     }
 
@@ -100,32 +100,32 @@ final class MachineProbes {
         return PERCENT * (double) (total - free) / total;
     }
 
-    private static Answer answer(List<String> bad, String well) {
-        return bad.isEmpty()
-                ? Answer.good(well + "\n")
-                : Answer.bad(String.join(", ", bad) + "\n" + well + "\n");
+    private static Result result(List<String> problems, String detail) {
+        return problems.isEmpty()
+                ? Result.success(detail + "\n")
+                : Result.failure(String.join(", ", problems) + "\n" + detail + "\n");
     }
 
     /** Reads a file, or returns an empty string if that fails, since processes may exit at any time. */
     private static String read(Path file) {
         try {
             return Files.readString(file).strip();
-        } catch (IOException gone) {
+        } catch (IOException e) {
             return "";
         }
     }
 
     /** Creates {@code linux-temp.monitor [-p percent] [-c cores]}, which fails if a sensor exceeds that percentage of its limit. The given number of hot cores is tolerated. */
-    static Probe temperature(List<String> words) throws WordsException {
-        return temperature(words, SENSORS);
+    static Probe temperature(List<String> arguments) throws InvalidArgumentsException {
+        return temperature(arguments, SENSORS);
     }
 
-    static Probe temperature(List<String> words, Path sensors) throws WordsException {
-        Words read = Words.of(words, Set.of("p", "c", "i"), Set.of());
-        int percent = read.number("p", USUAL_LIMIT);
+    static Probe temperature(List<String> arguments, Path sensors) throws InvalidArgumentsException {
+        ProbeArguments read = ProbeArguments.of(arguments, Set.of("p", "c", "i"), Set.of());
+        int percent = read.number("p", DEFAULT_LIMIT_PERCENT);
         int cores = read.number("c", 0);
         return _ -> {
-            List<String> bad = new ArrayList<>();
+            List<String> problems = new ArrayList<>();
             int hotCores = 0;
             int count = 0;
             for (Path input : glob(sensors, "hwmon*/temp*_input")) {
@@ -140,7 +140,7 @@ final class MachineProbes {
                 String label = read(input.resolveSibling(name + "_label"));
                 if (degrees * PERCENT > limit * percent) {
                     hotCores += label.startsWith("Core") ? 1 : 0;
-                    bad.add(
+                    problems.add(
                             "%s %s: %d > %d%% of %d degrees"
                                     .formatted(
                                             read(input.resolveSibling("name")),
@@ -150,8 +150,8 @@ final class MachineProbes {
                                             limit));
                 }
             }
-            boolean onlyCores = bad.size() == hotCores && hotCores <= cores;
-            return answer(onlyCores ? List.of() : bad, "%d sensors".formatted(count));
+            boolean onlyCores = problems.size() == hotCores && hotCores <= cores;
+            return result(onlyCores ? List.of() : problems, "%d sensors".formatted(count));
         };
     }
 
@@ -160,17 +160,17 @@ final class MachineProbes {
         for (String kind : List.of("_max", "_crit")) {
             String text = read(input.resolveSibling(name + kind));
             if (text.matches("[1-9]\\d*")) {
-                return Math.min(HIGHEST_DEGREES, Long.parseLong(text) / MILLI);
+                return Math.min(MAX_DEGREES, Long.parseLong(text) / MILLI);
             }
         }
         return 0;
     }
 
-    private static List<Path> glob(Path folder, String pattern) {
+    private static List<Path> glob(Path directory, String pattern) {
         int slash = pattern.indexOf('/');
         String first = slash < 0 ? pattern : pattern.substring(0, slash);
         List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, first)) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, first)) {
             for (Path entry : entries) {
                 found.addAll(
                         slash < 0 ? List.of(entry) : glob(entry, pattern.substring(slash + 1)));
@@ -183,21 +183,21 @@ final class MachineProbes {
     }
 
     /** Creates {@code ps.monitor name:min-max ...}, which checks the number of processes with each name. */
-    static Probe processes(List<String> words) throws WordsException {
-        List<String> wanted = Words.of(words, Set.of(), Set.of()).others();
+    static Probe processes(List<String> arguments) throws InvalidArgumentsException {
+        List<String> wanted = ProbeArguments.of(arguments, Set.of(), Set.of()).positional();
         if (wanted.isEmpty()) {
-            throw new WordsException("specify a process name and its allowed count, as in sshd:1-");
+            throw new InvalidArgumentsException("specify a process name and its allowed count, as in sshd:1-");
         }
         for (String each : wanted) {
             if (!PROCESS.matcher(each).matches()) {
-                throw new WordsException(
+                throw new InvalidArgumentsException(
                         "'%s' is not understood: write NAME:MIN-MAX, as in sshd:1-"
                                 .formatted(each));
             }
         }
         return _ -> {
             Map<String, Integer> running = running();
-            List<String> bad = new ArrayList<>();
+            List<String> problems = new ArrayList<>();
             for (String each : wanted) {
                 Matcher matcher = PROCESS.matcher(each);
                 boolean _ = matcher.matches();
@@ -205,12 +205,12 @@ final class MachineProbes {
                 boolean few = !matcher.group(2).isEmpty() && count < count(matcher.group(2));
                 boolean many = !matcher.group(3).isEmpty() && count > count(matcher.group(3));
                 if (few || many) {
-                    bad.add("%s:%d".formatted(matcher.group(1), count));
+                    problems.add("%s:%d".formatted(matcher.group(1), count));
                 }
             }
-            return bad.isEmpty()
-                    ? Answer.good("")
-                    : Answer.bad(String.join(" ", bad) + "\nwanted: " + wanted + "\n");
+            return problems.isEmpty()
+                    ? Result.success("")
+                    : Result.failure(String.join(" ", problems) + "\nwanted: " + wanted + "\n");
         };
     }
 
@@ -222,9 +222,9 @@ final class MachineProbes {
         Map<String, Integer> running = new HashMap<>();
         for (Path process : glob(PROC, "[0-9]*")) {
             String name = read(process.resolve("comm"));
-            String[] words = read(process.resolve("cmdline")).split("\0", -1);
-            if (INTERPRETER.matcher(name).matches() && words.length > 1) {
-                name = String.valueOf(Path.of(words[1]).getFileName());
+            String[] arguments = read(process.resolve("cmdline")).split("\0", -1);
+            if (INTERPRETER.matcher(name).matches() && arguments.length > 1) {
+                name = String.valueOf(Path.of(arguments[1]).getFileName());
             }
             running.merge(name, 1, Integer::sum);
         }

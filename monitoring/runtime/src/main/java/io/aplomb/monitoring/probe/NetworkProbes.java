@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
-import io.aplomb.monitoring.probe.Probe.Answer;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
+import io.aplomb.monitoring.probe.Probe.Result;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -21,81 +21,81 @@ final class NetworkProbes {
     private NetworkProbes() {}
 
     /** Creates {@code fping.monitor [-a] [-r retries] [-s slow-ms] [-t wait-ms]}. */
-    static Probe fping(List<String> words) throws WordsException {
-        Words read = Words.of(words, Set.of("r", "s", "t"), Set.of("a", "T"));
-        int tries = read.number("r", PING_RETRIES) + 1;
-        int waitMs = Math.max(1, read.number("t", PING_MS));
-        int slowMs = read.number("s", Integer.MAX_VALUE);
-        boolean allMustFail = read.has("a");
+    static Probe fping(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("r", "s", "t"), Set.of("a", "T"));
+        int tries = options.number("r", PING_RETRIES) + 1;
+        int waitMs = Math.max(1, options.number("t", PING_MS));
+        int slowMs = options.number("s", Integer.MAX_VALUE);
+        boolean allMustFail = options.has("a");
         return hosts -> {
-            Answer answer = EachHost.ask(hosts, host -> ping(host, tries, waitMs, slowMs));
-            long failing = answer.output().lines().findFirst().orElse("").split(" ").length;
-            return allMustFail && answer.exit() != 0 && failing < hosts.size()
-                    ? Answer.good(answer.output())
-                    : answer;
+            Result result = ParallelHostCheck.check(hosts, host -> ping(host, tries, waitMs, slowMs));
+            long failing = result.output().lines().findFirst().orElse("").split(" ").length;
+            return allMustFail && result.exit() != 0 && failing < hosts.size()
+                    ? Result.success(result.output())
+                    : result;
         };
     }
 
     /** Creates {@code ping.monitor [-c count] [-6]}. */
-    static Probe ping(List<String> words) throws WordsException {
-        Words read = Words.of(words, Set.of("c"), Set.of("6"));
-        int tries = Math.max(1, read.number("c", 1));
-        return hosts -> EachHost.ask(hosts, host -> ping(host, tries, PING_MS, Integer.MAX_VALUE));
+    static Probe ping(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("c"), Set.of("6"));
+        int tries = Math.max(1, options.number("c", 1));
+        return hosts -> ParallelHostCheck.check(hosts, host -> ping(host, tries, PING_MS, Integer.MAX_VALUE));
     }
 
     /** Pings by ICMP if permitted, otherwise by TCP, where a refused connection counts as reachable ({@link InetAddress#isReachable}). */
     private static String ping(String host, int tries, int waitMs, int slowMs) throws IOException {
         InetAddress address = InetAddress.getByName(host);
         for (int i = 0; i < tries; i++) {
-            long beginNs = System.nanoTime();
+            long startNs = System.nanoTime();
             if (address.isReachable(waitMs)) {
-                double ms = (double) (System.nanoTime() - beginNs) / NS_PER_MS;
+                double ms = (double) (System.nanoTime() - startNs) / NS_PER_MS;
                 if (ms > slowMs) {
-                    throw new WrongAnswerException("answered after %.1f ms".formatted(ms));
+                    throw new UnexpectedResponseException("answered after %.1f ms".formatted(ms));
                 }
                 return "answered after %.1f ms".formatted(ms);
             }
         }
-        throw new WrongAnswerException("no answer");
+        throw new UnexpectedResponseException("no answer");
     }
 
     /** Creates {@code tcp.monitor [-p port] [-t seconds]}. */
-    static Probe tcp(List<String> words) throws WordsException {
-        Words read = Words.of(words, Set.of("p", "t"), Set.of());
-        int port = read.port("p", TELNET);
-        int timeoutMs = read.timeoutMs("t", 10);
+    static Probe tcp(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "t"), Set.of());
+        int port = options.port("p", TELNET);
+        int timeoutMs = options.timeoutMs("t", 10);
         return hosts ->
-                EachHost.ask(
+                ParallelHostCheck.check(
                         hosts,
                         host -> {
-                            try (Socket _ = Lines.connect(host, port, timeoutMs)) {
+                            try (Socket _ = ProbeSockets.connect(host, port, timeoutMs)) {
                                 return "port %d is open".formatted(port);
                             }
                         });
     }
 
-    /** Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the server's greeting. @param usualPort the default port @param ready the expected prefix of the greeting */
-    static Probe greeting(List<String> words, int usualPort, String ready) throws WordsException {
-        Words read = Words.of(words, Set.of("p", "t"), Set.of());
-        int port = read.port("p", usualPort);
-        int timeoutMs = read.timeoutMs("t", 30);
-        return hosts -> EachHost.ask(hosts, host -> greeting(host, port, timeoutMs, ready));
+    /** Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the server's greeting. @param defaultPort the default port @param ready the expected prefix of the greeting */
+    static Probe greeting(List<String> arguments, int defaultPort, String ready) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "t"), Set.of());
+        int port = options.port("p", defaultPort);
+        int timeoutMs = options.timeoutMs("t", 30);
+        return hosts -> ParallelHostCheck.check(hosts, host -> greeting(host, port, timeoutMs, ready));
     }
 
     /** Reads the greeting. A hyphen after the code marks a continuation line (RFC 5321, section 4.2). */
     private static String greeting(String host, int port, int timeoutMs, String ready)
             throws IOException {
-        try (Socket socket = Lines.connect(host, port, timeoutMs)) {
+        try (Socket socket = ProbeSockets.connect(host, port, timeoutMs)) {
             InputStream in = socket.getInputStream();
-            String greeting = Lines.line(in);
+            String greeting = ProbeSockets.readLine(in);
             String last = greeting;
             while (last.startsWith(ready + "-")) {
-                last = Lines.line(in);
+                last = ProbeSockets.readLine(in);
             }
             if (!last.startsWith(ready)) {
-                throw new WrongAnswerException("unexpected greeting: " + last);
+                throw new UnexpectedResponseException("unexpected greeting: " + last);
             }
-            socket.getOutputStream().write(Lines.ascii("QUIT\r\n"));
+            socket.getOutputStream().write(ProbeSockets.ascii("QUIT\r\n"));
             return greeting;
         }
     }

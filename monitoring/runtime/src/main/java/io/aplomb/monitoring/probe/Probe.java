@@ -7,25 +7,25 @@ import java.util.List;
 public interface Probe {
 
     /** Checks the hosts. Monitors of the local machine ignore the list. */
-    Answer ask(List<String> hosts) throws InterruptedException;
+    Result check(List<String> hosts) throws InterruptedException;
 
     /** Result of a monitor. @param exit 0 for success @param output the output, whose first line is the summary */
-    record Answer(int exit, String output) {
+    record Result(int exit, String output) {
 
-        static Answer good(String output) {
-            return new Answer(0, output);
+        static Result success(String output) {
+            return new Result(0, output);
         }
 
-        static Answer bad(String output) {
-            return new Answer(1, output);
+        static Result failure(String output) {
+            return new Result(1, output);
         }
     }
 
     /** Thrown if a monitor's arguments are invalid. */
-    final class WordsException extends Exception {
+    final class InvalidArgumentsException extends Exception {
         private static final long serialVersionUID = 1;
 
-        WordsException(String message) {
+        InvalidArgumentsException(String message) {
             super(message);
         }
     }

@@ -2,7 +2,7 @@ package io.aplomb.monitoring.probe;
 
 import static io.aplomb.monitoring.probe.NetworkProbes.greeting;
 
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,19 +12,19 @@ import java.util.TreeMap;
 /** Registry of the built-in monitors. */
 public final class Probes {
 
-    private static final Map<String, Maker> ALL =
+    private static final Map<String, Factory> ALL =
             new TreeMap<>(
                     Map.ofEntries(
                             Map.entry("fping.monitor", NetworkProbes::fping),
                             Map.entry("ping.monitor", NetworkProbes::ping),
                             Map.entry("tcp.monitor", NetworkProbes::tcp),
-                            Map.entry("smtp.monitor", words -> greeting(words, 25, "220")),
-                            Map.entry("ftp.monitor", words -> greeting(words, 21, "220")),
-                            Map.entry("pop3.monitor", words -> greeting(words, 110, "+OK")),
+                            Map.entry("smtp.monitor", arguments -> greeting(arguments, 25, "220")),
+                            Map.entry("ftp.monitor", arguments -> greeting(arguments, 21, "220")),
+                            Map.entry("pop3.monitor", arguments -> greeting(arguments, 110, "+OK")),
                             Map.entry("dns.monitor", NameServerProbes::zones),
                             Map.entry("dns-query.monitor", NameServerProbes::name),
-                            Map.entry("http.monitor", words -> WebProbes.http(words, false)),
-                            Map.entry("https.monitor", words -> WebProbes.http(words, true)),
+                            Map.entry("http.monitor", arguments -> WebProbes.http(arguments, false)),
+                            Map.entry("https.monitor", arguments -> WebProbes.http(arguments, true)),
                             Map.entry("sslcert.monitor", WebProbes::certificate),
                             Map.entry("ldap.monitor", LdapProbe::of),
                             Map.entry("msql-mysql.monitor", DatabaseProbes::mysql),
@@ -39,8 +39,8 @@ public final class Probes {
     private Probes() {}
 
     @FunctionalInterface
-    private interface Maker {
-        Probe of(List<String> words) throws WordsException;
+    private interface Factory {
+        Probe of(List<String> arguments) throws InvalidArgumentsException;
     }
 
     /** Returns their names in alphabetical order. */
@@ -48,9 +48,9 @@ public final class Probes {
         return ALL.keySet();
     }
 
-    /** Creates the named monitor, or returns empty if there is none. @throws WordsException if the arguments are invalid */
-    public static Optional<Probe> of(String name, List<String> words) throws WordsException {
-        Maker maker = ALL.get(name);
-        return maker == null ? Optional.empty() : Optional.of(maker.of(words));
+    /** Creates the named monitor, or returns empty if there is none. @throws InvalidArgumentsException if the arguments are invalid */
+    public static Optional<Probe> of(String name, List<String> arguments) throws InvalidArgumentsException {
+        Factory factory = ALL.get(name);
+        return factory == null ? Optional.empty() : Optional.of(factory.of(arguments));
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.monitoring.probe;
 
-import io.aplomb.host.security.TrustEverybody;
-import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.host.security.InsecureTrustManager;
+import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -32,13 +32,13 @@ final class WebProbes {
 
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
-    private static final int LARGEST_PAGE = 16 * 1024 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
     private static final Pattern STATUS = Pattern.compile("HTTP/[\\d.]+ (\\d{3})");
 
     /** Status codes that Mon accepts. */
     private static final String GOOD_STATUS = "200|30[12]|401";
 
-    private static final int SOON_DAYS = 14;
+    private static final int DEFAULT_EXPIRY_WARNING_DAYS = 14;
 
     private WebProbes() {}
 
@@ -54,59 +54,59 @@ final class WebProbes {
             boolean tls) {}
 
     /** Creates {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern] [-o]}. Repeated {@code -u}, {@code -H host} and {@code -s status} are extensions. */
-    static Probe http(List<String> words, boolean tls) throws WordsException {
-        Words read = Words.of(words, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
+    static Probe http(List<String> arguments, boolean tls) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
         Pages pages =
                 new Pages(
-                        read.port("p", tls ? HTTPS : HTTP),
-                        read.timeoutMs("t", 30),
-                        read.has("u") ? read.all("u") : List.of("/"),
-                        read.text("a").orElse("Aplomb"),
-                        read.text("H").orElse(null),
-                        pattern(read.text("s").orElse(GOOD_STATUS)),
-                        read.has("m") ? pattern(read.text("m").orElse("")) : null,
+                        options.port("p", tls ? HTTPS : HTTP),
+                        options.timeoutMs("t", 30),
+                        options.has("u") ? options.all("u") : List.of("/"),
+                        options.text("a").orElse("Aplomb"),
+                        options.text("H").orElse(null),
+                        pattern(options.text("s").orElse(GOOD_STATUS)),
+                        options.has("m") ? pattern(options.text("m").orElse("")) : null,
                         tls);
-        return hosts -> EachHost.ask(hosts, host -> all(host, pages));
+        return hosts -> ParallelHostCheck.check(hosts, host -> all(host, pages));
     }
 
-    private static Pattern pattern(String text) throws WordsException {
+    private static Pattern pattern(String text) throws InvalidArgumentsException {
         try {
             return Pattern.compile(text, Pattern.DOTALL);
-        } catch (PatternSyntaxException wrong) {
-            throw new WordsException(
-                    "'%s' is not a valid pattern: %s".formatted(text, wrong.getDescription()));
+        } catch (PatternSyntaxException e) {
+            throw new InvalidArgumentsException(
+                    "'%s' is not a valid pattern: %s".formatted(text, e.getDescription()));
         }
     }
 
     private static String all(String host, Pages pages) throws IOException {
-        StringBuilder said = new StringBuilder();
+        StringBuilder details = new StringBuilder();
         for (String path : pages.paths()) {
-            String answer = get(host, path, pages);
-            Matcher status = STATUS.matcher(answer);
+            String response = get(host, path, pages);
+            Matcher status = STATUS.matcher(response);
             if (!status.lookingAt() || !pages.status().matcher(status.group(1)).matches()) {
-                String first = answer.lines().findFirst().orElse("nothing");
-                throw new WrongAnswerException("%s: unexpected response %s".formatted(path, first));
+                String first = response.lines().findFirst().orElse("nothing");
+                throw new UnexpectedResponseException("%s: unexpected response %s".formatted(path, first));
             }
-            if (pages.content() != null && !pages.content().matcher(answer).find()) {
-                throw new WrongAnswerException(
+            if (pages.content() != null && !pages.content().matcher(response).find()) {
+                throw new UnexpectedResponseException(
                         "%s: '%s' not found in the response".formatted(path, pages.content()));
             }
-            said.append(said.isEmpty() ? "" : ", ").append(path).append(' ');
-            said.append(status.group(1));
+            details.append(details.isEmpty() ? "" : ", ").append(path).append(' ');
+            details.append(status.group(1));
         }
-        return said.toString();
+        return details.toString();
     }
 
     private static String get(String host, String path, Pages pages) throws IOException {
         String named = Objects.requireNonNullElse(pages.host(), host);
-        try (Socket plain = Lines.connect(host, pages.port(), pages.timeoutMs());
+        try (Socket plain = ProbeSockets.connect(host, pages.port(), pages.timeoutMs());
                 Socket socket = pages.tls() ? tls(plain, named, pages.port()) : plain) {
             String request =
                     "GET %s HTTP/1.0\r\nHost: %s\r\nUser-Agent: %s\r\nConnection: close\r\n\r\n"
                             .formatted(path, named, pages.agent());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            byte[] answer = socket.getInputStream().readNBytes(LARGEST_PAGE);
-            return new String(answer, StandardCharsets.UTF_8);
+            byte[] response = socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES);
+            return new String(response, StandardCharsets.UTF_8);
         }
     }
 
@@ -114,7 +114,7 @@ final class WebProbes {
     private static SSLSocket tls(Socket plain, String name, int port) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new TrustEverybody()}, new SecureRandom());
+            context.init(null, new TrustManager[] {new InsecureTrustManager()}, new SecureRandom());
             SSLSocket socket =
                     (SSLSocket) context.getSocketFactory().createSocket(plain, name, port, true);
             SSLParameters parameters = socket.getSSLParameters();
@@ -123,46 +123,46 @@ final class WebProbes {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             return socket;
-        } catch (GeneralSecurityException | IllegalArgumentException wrong) {
-            throw new IOException(wrong.getMessage(), wrong);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
     /** Creates {@code sslcert.monitor [-p port] [-s 0|1] [-4]}. {@code -d days} sets how long before expiry it fails. */
-    static Probe certificate(List<String> words) throws WordsException {
-        Words read = Words.of(words, Set.of("p", "s", "d", "t"), Set.of("4"));
-        int port = read.port("p", HTTPS);
-        int timeoutMs = read.timeoutMs("t", 30);
-        Duration soon = Duration.ofDays(read.number("d", SOON_DAYS));
-        return hosts -> EachHost.ask(hosts, host -> certificate(host, port, timeoutMs, soon));
+    static Probe certificate(List<String> arguments) throws InvalidArgumentsException {
+        ProbeArguments options = ProbeArguments.of(arguments, Set.of("p", "s", "d", "t"), Set.of("4"));
+        int port = options.port("p", HTTPS);
+        int timeoutMs = options.timeoutMs("t", 30);
+        Duration expiryWarning = Duration.ofDays(options.number("d", DEFAULT_EXPIRY_WARNING_DAYS));
+        return hosts -> ParallelHostCheck.check(hosts, host -> certificate(host, port, timeoutMs, expiryWarning));
     }
 
-    private static String certificate(String host, int port, int timeoutMs, Duration soon)
+    private static String certificate(String host, int port, int timeoutMs, Duration expiryWarning)
             throws IOException {
-        try (Socket plain = Lines.connect(host, port, timeoutMs);
+        try (Socket plain = ProbeSockets.connect(host, port, timeoutMs);
                 SSLSocket socket = tls(plain, host, port)) {
             X509Certificate own = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-            Instant begin = own.getNotBefore().toInstant();
-            Instant end = own.getNotAfter().toInstant();
+            Instant notBefore = own.getNotBefore().toInstant();
+            Instant notAfter = own.getNotAfter().toInstant();
             Instant now = Instant.now();
-            if (begin.isAfter(now)) {
-                throw new WrongAnswerException("certificate is not valid until " + begin);
+            if (notBefore.isAfter(now)) {
+                throw new UnexpectedResponseException("certificate is not valid until " + notBefore);
             }
-            if (end.isBefore(now.plus(soon))) {
-                String verb = end.isBefore(now) ? "expired" : "expires";
-                throw new WrongAnswerException("certificate %s at %s".formatted(verb, end));
+            if (notAfter.isBefore(now.plus(expiryWarning))) {
+                String verb = notAfter.isBefore(now) ? "expired" : "expires";
+                throw new UnexpectedResponseException("certificate %s at %s".formatted(verb, notAfter));
             }
-            if (!isFor(own, host)) {
-                throw new WrongAnswerException("certificate does not match the host name");
+            if (!matchesHost(own, host)) {
+                throw new UnexpectedResponseException("certificate does not match the host name");
             }
-            return "expires at " + end;
+            return "expires at " + notAfter;
         } catch (GeneralSecurityException unreadable) {
             throw new IOException("cannot parse the certificate", unreadable);
         }
     }
 
     /** Returns whether the certificate matches the host. A wildcard matches one label (RFC 6125, section 6.4.3). */
-    private static boolean isFor(X509Certificate certificate, String host)
+    private static boolean matchesHost(X509Certificate certificate, String host)
             throws GeneralSecurityException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null) {
@@ -171,14 +171,14 @@ final class WebProbes {
         }
         return names.stream()
                 .map(name -> name.get(1).toString())
-                .anyMatch(name -> isName(name, host) || isName(name, anyOf(host)));
+                .anyMatch(name -> isName(name, host) || isName(name, wildcardFor(host)));
     }
 
     private static boolean isName(String one, String other) {
         return one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT));
     }
 
-    private static String anyOf(String host) {
+    private static String wildcardFor(String host) {
         int dot = host.indexOf('.');
         return dot < 0 ? host : "*" + host.substring(dot);
     }

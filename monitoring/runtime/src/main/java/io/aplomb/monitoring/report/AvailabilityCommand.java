@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.report;
 
-import io.aplomb.host.text.Options;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.monitoring.mon.TimeValue;
 import io.aplomb.monitoring.node.MonitorFiles;
 import java.io.IOException;
@@ -56,29 +56,29 @@ public final class AvailabilityCommand {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description("Reports the availability of the services that aplomb mon monitors.");
-        command.addOption(Options.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
+        command.addOption(CliOptions.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
         command.addOption(
-                Options.flag(CLASSES, "List the availability classes and the downtime that each allows."));
-        command.addOption(Options.flag(JSON, "Print JSON."));
+                CliOptions.flag(CLASSES, "List the availability classes and the downtime that each allows."));
+        command.addOption(CliOptions.flag(JSON, "Print JSON."));
         command.addOption(
-                Options.text(
+                CliOptions.text(
                         STATE, "DIR", "Use only the measurements of the aplomb mon with this state directory."));
-        command.addOption(SpokenLanguage.option());
+        command.addOption(MessageLanguage.option());
         return command;
     }
 
     /** Prints the report. Returns 1 if the arguments are invalid or the ledgers cannot be obtained. */
     public int run(ParseResult command) {
-        Optional<String> language = SpokenLanguage.asked(command);
-        Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
-        if (wrong.isPresent()) {
-            return failed(wrong.get());
+        Optional<String> language = MessageLanguage.requested(command);
+        Optional<String> error = language.flatMap(MessageLanguage::problem);
+        if (error.isPresent()) {
+            return failed(error.get());
         }
-        AvailabilityText words =
+        AvailabilityText formatter =
                 new AvailabilityText(
-                        SpokenLanguage.isFrench(language, environment), ZoneId.systemDefault());
+                        MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
         if (command.hasMatchedOption(CLASSES)) {
-            out.print(words.classes());
+            out.print(formatter.classes());
             return OK;
         }
         String since = command.matchedOptionValue(SINCE, MONTH);
@@ -96,12 +96,12 @@ public final class AvailabilityCommand {
             Duration time = Duration.ofMillis(sinceMs.getAsLong());
             out.print(
                     command.hasMatchedOption(JSON)
-                            ? Measurements.json(ledgers, time, nowMs) + "\n"
-                            : words.of(Measurements.report(ledgers, time, nowMs)));
+                            ? AvailabilityReports.json(ledgers, time, nowMs) + "\n"
+                            : formatter.of(AvailabilityReports.report(ledgers, time, nowMs)));
             out.flush();
             return OK;
-        } catch (IOException silent) {
-            return failed(String.valueOf(silent.getMessage()));
+        } catch (IOException e) {
+            return failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
-import io.aplomb.monitoring.availability.Figures;
+import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import java.util.List;
 import java.util.Locale;
 
@@ -35,19 +35,19 @@ final class AvailabilityJson {
     }
 
     private static JsonObject of(Row row) {
-        Figures figures = row.figures();
+        AvailabilityMetrics metrics = row.metrics();
         JsonObject json = new JsonObject();
         json.addProperty("name", row.name());
         json.addProperty("group", row.group());
         json.addProperty("layer", row.expectation().layer());
-        figures.availability().ifPresent(share -> json.addProperty("availability", share));
-        json.addProperty("upMs", figures.upMs());
-        json.addProperty("downMs", figures.downMs());
-        json.addProperty("plannedMs", figures.plannedMs());
-        json.addProperty("unknownMs", figures.unknownMs());
-        json.addProperty("outages", figures.outages());
-        figures.mtbfMs().ifPresent(ms -> json.addProperty("mtbfMs", ms));
-        figures.mttrMs().ifPresent(ms -> json.addProperty("mttrMs", ms));
+        metrics.availability().ifPresent(share -> json.addProperty("availability", share));
+        json.addProperty("upMs", metrics.upMs());
+        json.addProperty("downMs", metrics.downMs());
+        json.addProperty("plannedMs", metrics.plannedMs());
+        json.addProperty("unknownMs", metrics.unknownMs());
+        json.addProperty("outages", metrics.outages());
+        metrics.mtbfMs().ifPresent(ms -> json.addProperty("mtbfMs", ms));
+        metrics.mttrMs().ifPresent(ms -> json.addProperty("mttrMs", ms));
         row.downtimeClass()
                 .ifPresent(
                         each -> {
@@ -57,7 +57,7 @@ final class AvailabilityJson {
         double target = row.expectation().target();
         if (target > 0) {
             json.addProperty("target", target);
-            json.addProperty("budgetLeftMs", figures.budgetLeftMs(target));
+            json.addProperty("budgetLeftMs", metrics.budgetLeftMs(target));
         }
         JsonArray periods = new JsonArray();
         row.periods().forEach(period -> periods.add(of(period)));

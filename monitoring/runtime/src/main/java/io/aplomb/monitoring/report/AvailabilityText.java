@@ -3,7 +3,7 @@ package io.aplomb.monitoring.report;
 import io.aplomb.monitoring.availability.AvailabilityReport;
 import io.aplomb.monitoring.availability.AvailabilityReport.Row;
 import io.aplomb.monitoring.availability.DowntimeClass;
-import io.aplomb.monitoring.availability.Figures;
+import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -33,24 +33,24 @@ final class AvailabilityText {
         this.zone = zone;
     }
 
-    private String say(String english, String inFrench) {
+    private String localized(String english, String inFrench) {
         return french ? inFrench : english;
     }
 
     String of(AvailabilityReport report) {
         if (report.services().isEmpty()) {
-            return say(
+            return localized(
                     "Nothing was measured in that time: aplomb mon measures what a mon.cf names.\n",
                     "Rien n'a été mesuré pendant ce temps : aplomb mon mesure ce que nomme un"
                             + " mon.cf.\n");
         }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(heads(say("service", "service")));
+        rows.add(headings(localized("service", "service")));
         report.services().forEach(row -> rows.add(cells(row.group() + ":" + row.name(), row)));
         List<List<String>> layers = new ArrayList<>();
-        layers.add(heads(say("layer", "couche")));
+        layers.add(headings(localized("layer", "couche")));
         report.layers().forEach(row -> layers.add(cells(row.name(), row)));
-        return say("From %s to %s\n\n%s\n%s", "Du %s au %s\n\n%s\n%s")
+        return localized("From %s to %s\n\n%s\n%s", "Du %s au %s\n\n%s\n%s")
                 .formatted(time(report.fromMs()), time(report.toMs()), table(rows), table(layers));
     }
 
@@ -58,36 +58,36 @@ final class AvailabilityText {
         return TIME.format(Instant.ofEpochMilli(ms).atZone(zone));
     }
 
-    private List<String> heads(String first) {
+    private List<String> headings(String first) {
         return List.of(
                 first,
-                say("available", "disponible"),
-                say("class", "classe"),
-                say("down", "en panne"),
-                say("outages", "pannes"),
+                localized("available", "disponible"),
+                localized("class", "classe"),
+                localized("down", "en panne"),
+                localized("outages", "pannes"),
                 "MTBF",
                 "MTTR",
-                say("may still fail", "panne permise"),
-                say("not watched", "sans mesure"));
+                localized("may still fail", "panne permise"),
+                localized("not watched", "sans mesure"));
     }
 
     private List<String> cells(String name, Row row) {
-        Figures figures = row.figures();
+        AvailabilityMetrics metrics = row.metrics();
         double target = row.expectation().target();
         return List.of(
                 name,
-                figures.availability().isPresent()
-                        ? percent(figures.availability().getAsDouble())
+                metrics.availability().isPresent()
+                        ? percent(metrics.availability().getAsDouble())
                         : "-",
                 row.downtimeClass()
                         .map(each -> each.number() + " " + each.title(french))
                         .orElse("-"),
-                duration(figures.downMs()),
-                Integer.toString(figures.outages()),
-                duration(figures.mtbfMs()),
-                duration(figures.mttrMs()),
-                target > 0 ? duration(figures.budgetLeftMs(target)) : "-",
-                duration(figures.unknownMs()));
+                duration(metrics.downMs()),
+                Integer.toString(metrics.outages()),
+                duration(metrics.mtbfMs()),
+                duration(metrics.mttrMs()),
+                target > 0 ? duration(metrics.budgetLeftMs(target)) : "-",
+                duration(metrics.unknownMs()));
     }
 
     /** Returns the table of availability classes and their allowed downtime. */
@@ -95,10 +95,10 @@ final class AvailabilityText {
         List<List<String>> rows = new ArrayList<>();
         rows.add(
                 List.of(
-                        say("class", "classe"),
-                        say("available", "disponible"),
-                        say("down in a year", "panne par an"),
-                        say("down in a month", "panne par mois")));
+                        localized("class", "classe"),
+                        localized("available", "disponible"),
+                        localized("down in a year", "panne par an"),
+                        localized("down in a month", "panne par mois")));
         for (DowntimeClass each : DowntimeClass.values()) {
             rows.add(
                     List.of(
@@ -130,21 +130,21 @@ final class AvailabilityText {
         if (ms < 0) {
             return "-" + duration(-ms);
         }
-        String day = say("d", "j");
+        String day = localized("d", "j");
         if (ms >= DAY_MS) {
-            return two(ms, DAY_MS, day, HOUR_MS, "h");
+            return twoUnits(ms, DAY_MS, day, HOUR_MS, "h");
         }
         if (ms >= HOUR_MS) {
-            return two(ms, HOUR_MS, "h", MINUTE_MS, "min");
+            return twoUnits(ms, HOUR_MS, "h", MINUTE_MS, "min");
         }
         if (ms >= MINUTE_MS) {
-            return two(ms, MINUTE_MS, "min", SECOND_MS, "s");
+            return twoUnits(ms, MINUTE_MS, "min", SECOND_MS, "s");
         }
         Locale locale = french ? Locale.FRENCH : Locale.ENGLISH;
         return ms == 0 ? "0" : String.format(locale, "%.1f s", (double) ms / SECOND_MS);
     }
 
-    private static String two(long ms, long unitMs, String unit, long smallMs, String small) {
+    private static String twoUnits(long ms, long unitMs, String unit, long smallMs, String small) {
         long rest = ms % unitMs / smallMs;
         return ms / unitMs + " " + unit + (rest == 0 ? "" : " " + rest + " " + small);
     }

@@ -2,11 +2,11 @@ package io.aplomb.monitoring.timeline;
 
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Measurement;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.text.Options;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.text.MessageLanguage;
 import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.List;
@@ -66,19 +66,19 @@ public final class ProbeCommand {
         command.addOption(time(EVERY, "The interval between attempts (default: 10ms)."));
         command.addOption(time(TIMEOUT, "Slower responses count as failures (default: 900ms)."));
         command.addOption(time(DURATION, "Stop after this time (default: on INT or TERM)."));
-        command.addOption(SpokenLanguage.option());
+        command.addOption(MessageLanguage.option());
         return command;
     }
 
     private static OptionSpec time(String name, String description) {
-        return Options.text(name, "TIME", description);
+        return CliOptions.text(name, "TIME", description);
     }
 
     /** Probes until the duration elapses or a signal arrives. Returns 1 for invalid arguments. */
     public int run(ParseResult command) {
-        Optional<String> language = SpokenLanguage.asked(command);
+        Optional<String> language = MessageLanguage.requested(command);
         try {
-            language.flatMap(SpokenLanguage::problem)
+            language.flatMap(MessageLanguage::problem)
                     .ifPresent(
                             problem -> {
                                 throw new IllegalArgumentException(problem);
@@ -87,15 +87,15 @@ public final class ProbeCommand {
             long everyMs = ms(command, EVERY, EVERY_MS, MAX_MS);
             long timeoutMs = ms(command, TIMEOUT, TIMEOUT_MS, MAX_MS);
             long durationMs = ms(command, DURATION, Long.MAX_VALUE, Long.MAX_VALUE);
-            TimelineWords words =
-                    new TimelineWords(
-                            SpokenLanguage.isFrench(language, environment), ZoneId.systemDefault());
+            TimelineMessages messages =
+                    new TimelineMessages(
+                            MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
             try (EventJournal journal = EventJournal.open(environment, Event.PROBE)) {
-                new Asking(target, (int) timeoutMs, journal, words).run(everyMs, durationMs);
+                new ProbeLoop(target, (int) timeoutMs, journal, messages).run(everyMs, durationMs);
             }
             return 0;
-        } catch (IllegalArgumentException wrong) {
-            err.println("aplomb probe: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            err.println("aplomb probe: " + invalid.getMessage());
             return 1;
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -103,13 +103,13 @@ public final class ProbeCommand {
         }
     }
 
-    private static long ms(ParseResult command, String option, long usual, long most) {
+    private static long ms(ParseResult command, String option, long defaultMs, long maxMs) {
         String typed = command.matchedOptionValue(option, "");
         if (typed.isEmpty()) {
-            return usual;
+            return defaultMs;
         }
         long ms = Intervals.timeoutMillis(typed);
-        if (ms < 1 || ms > most) {
+        if (ms < 1 || ms > maxMs) {
             throw new IllegalArgumentException(
                     "%s takes a time such as 20ms or 5s, not '%s'".formatted(option, typed));
         }
@@ -117,82 +117,82 @@ public final class ProbeCommand {
     }
 
     /** One run of the probe. */
-    private final class Asking {
+    private final class ProbeLoop {
         private final ProbeTarget target;
         private final int timeoutMs;
         private final EventJournal journal;
-        private final TimelineWords words;
+        private final TimelineMessages messages;
         private final ProbeSeries series = new ProbeSeries();
 
-        Asking(ProbeTarget target, int timeoutMs, EventJournal journal, TimelineWords words) {
+        ProbeLoop(ProbeTarget target, int timeoutMs, EventJournal journal, TimelineMessages messages) {
             this.target = target;
             this.timeoutMs = timeoutMs;
             this.journal = journal;
-            this.words = words;
+            this.messages = messages;
         }
 
         void run(long everyMs, long durationMs) throws InterruptedException {
-            journal.tell(EventKind.PROBE_STARTED, target.name(), "");
-            Thread ending = Thread.ofPlatform().unstarted(this::end);
-            Runtime.getRuntime().addShutdownHook(ending);
-            long beganNs = System.nanoTime();
-            long nextNs = beganNs;
-            while (TimeUnit.NANOSECONDS.toMillis(nextNs - beganNs) < durationMs) {
+            journal.emit(EventKind.PROBE_STARTED, target.name(), "");
+            Thread shutdownHook = Thread.ofPlatform().unstarted(this::end);
+            Runtime.getRuntime().addShutdownHook(shutdownHook);
+            long startNs = System.nanoTime();
+            long nextNs = startNs;
+            while (TimeUnit.NANOSECONDS.toMillis(nextNs - startNs) < durationMs) {
                 if (series.waiting() < MAX_WAITING) {
                     ProbeSeries.Attempt attempt = series.begin(System.nanoTime());
-                    Thread _ = Thread.ofVirtual().start(() -> ask(attempt));
+                    Thread _ = Thread.ofVirtual().start(() -> probe(attempt));
                 }
                 nextNs = Math.max(nextNs + everyMs * 1_000_000, System.nanoTime());
                 TimeUnit.NANOSECONDS.sleep(nextNs - System.nanoTime());
             }
-            boolean _ = Runtime.getRuntime().removeShutdownHook(ending);
-            journal.tell(EventKind.PROBE_STOPPED, target.name(), "");
+            boolean _ = Runtime.getRuntime().removeShutdownHook(shutdownHook);
+            journal.emit(EventKind.PROBE_STOPPED, target.name(), "");
         }
 
         private void end() {
-            journal.tell(EventKind.PROBE_STOPPED, target.name(), "");
+            journal.emit(EventKind.PROBE_STOPPED, target.name(), "");
             journal.close();
         }
 
-        private void ask(ProbeSeries.Attempt attempt) {
-            Optional<String> failure = target.ask(timeoutMs);
-            List<ProbeSeries.Change> changes = series.end(attempt, System.nanoTime(), failure);
-            changes.forEach(this::tell);
+        private void probe(ProbeSeries.Attempt attempt) {
+            Optional<String> failure = target.probe(timeoutMs);
+            List<ProbeSeries.Transition> changes = series.end(attempt, System.nanoTime(), failure);
+            changes.forEach(this::report);
         }
 
-        private void tell(ProbeSeries.Change change) {
+        private void report(ProbeSeries.Transition change) {
             switch (change) {
-                case ProbeSeries.Change.Stopped(long atNs, String why) ->
-                        tell(atNs, EventKind.ANSWERS_STOPPED, why, Map.of());
-                case ProbeSeries.Change.Back(long atNs, long outageNs, long failed) ->
-                        tell(
+                case ProbeSeries.Transition.Stopped(long atNs, String reason) ->
+                        report(atNs, EventKind.ANSWERS_STOPPED, reason, Map.of());
+                case ProbeSeries.Transition.Recovered(long atNs, long outageNs, long failed) ->
+                        report(
                                 atNs,
                                 EventKind.ANSWERS_BACK,
                                 "",
                                 Map.of(
-                                        Figure.OUTAGE_MS,
+                                        Measurement.OUTAGE_MS,
                                         TimeUnit.NANOSECONDS.toMillis(outageNs),
-                                        Figure.FAILED,
+                                        Measurement.FAILED,
                                         failed));
             }
         }
 
-        private void tell(long atNs, EventKind kind, String why, Map<Figure, Long> figures) {
-            journal.tell(atNs, kind, target.name(), why, figures);
+        private void report(long atNs, EventKind kind, String reason, Map<Measurement, Long> measurements) {
+            journal.emit(atNs, kind, target.name(), reason, measurements);
             long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNs);
             String sentence =
-                    words.say(
+                    messages.format(
                             kind.name(),
                             target.name(),
                             "",
-                            words.duration(
+                            messages.duration(
                                     TimeUnit.MILLISECONDS.toNanos(
-                                            figures.getOrDefault(Figure.OUTAGE_MS, 0L))));
+                                            measurements.getOrDefault(Measurement.OUTAGE_MS, 0L))));
             out.println(
-                    words.clock(System.currentTimeMillis() - agoMs)
+                    messages.clock(System.currentTimeMillis() - agoMs)
                             + "  "
                             + sentence
-                            + (why.isEmpty() ? "" : " (" + why + ")"));
+                            + (reason.isEmpty() ? "" : " (" + reason + ")"));
             out.flush();
         }
     }

@@ -10,10 +10,10 @@ import java.util.Optional;
 final class ProbeSeries {
 
     /** The service is stable after this long without a failure. */
-    private static final long STEADY_NS = 100_000_000;
+    private static final long STABLE_NS = 100_000_000;
 
     private final Deque<Attempt> open = new ArrayDeque<>();
-    private long outageBeganNs;
+    private long outageStartNs;
     private long failed;
 
     /** During an outage, the start of the current run of successes; 0 if there is none. */
@@ -21,23 +21,23 @@ final class ProbeSeries {
 
     /** One request. */
     static final class Attempt {
-        private final long beganNs;
+        private final long startNs;
         private long endedNs;
         private boolean ended;
         private Optional<String> failure = Optional.empty();
 
-        private Attempt(long beganNs) {
-            this.beganNs = beganNs;
+        private Attempt(long startNs) {
+            this.startNs = startNs;
         }
     }
 
     /** A change in the service's availability. */
-    sealed interface Change {
+    sealed interface Transition {
         /** An outage started. */
-        record Stopped(long atNs, String why) implements Change {}
+        record Stopped(long atNs, String reason) implements Transition {}
 
         /** An outage ended. @param failed the number of failed attempts */
-        record Back(long atNs, long outageNs, long failed) implements Change {}
+        record Recovered(long atNs, long outageNs, long failed) implements Transition {}
     }
 
     synchronized Attempt begin(long nowNs) {
@@ -52,32 +52,32 @@ final class ProbeSeries {
     }
 
     /** Records the result of an attempt. @param failure the reason, if it failed @return the resulting changes, in order */
-    synchronized List<Change> end(Attempt attempt, long nowNs, Optional<String> failure) {
+    synchronized List<Transition> end(Attempt attempt, long nowNs, Optional<String> failure) {
         attempt.endedNs = nowNs;
         attempt.ended = true;
         attempt.failure = failure;
-        List<Change> changes = new ArrayList<>();
+        List<Transition> changes = new ArrayList<>();
         for (Attempt first = open.peekFirst();
                 first != null && first.ended;
                 first = open.peekFirst()) {
             open.removeFirst();
-            judge(first, changes);
+            evaluate(first, changes);
         }
         return changes;
     }
 
-    private void judge(Attempt attempt, List<Change> changes) {
+    private void evaluate(Attempt attempt, List<Transition> changes) {
         if (attempt.failure.isPresent()) {
             if (failed == 0) {
-                outageBeganNs = attempt.beganNs;
-                changes.add(new Change.Stopped(attempt.beganNs, attempt.failure.get()));
+                outageStartNs = attempt.startNs;
+                changes.add(new Transition.Stopped(attempt.startNs, attempt.failure.get()));
             }
             failed++;
             goodSinceNs = 0;
         } else if (failed > 0 && goodSinceNs == 0) {
             goodSinceNs = attempt.endedNs;
-        } else if (failed > 0 && attempt.beganNs - goodSinceNs >= STEADY_NS) {
-            changes.add(new Change.Back(goodSinceNs, goodSinceNs - outageBeganNs, failed));
+        } else if (failed > 0 && attempt.startNs - goodSinceNs >= STABLE_NS) {
+            changes.add(new Transition.Recovered(goodSinceNs, goodSinceNs - outageStartNs, failed));
             failed = 0;
             goodSinceNs = 0;
         }

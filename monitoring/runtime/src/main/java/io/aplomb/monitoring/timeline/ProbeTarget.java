@@ -32,18 +32,18 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
             URI uri = new URI(page ? typed : "tcp://" + typed);
             String host = uri.getHost();
             boolean tls = "https".equals(uri.getScheme());
-            int usual = tls ? HTTPS_PORT : HTTP_PORT;
+            int defaultPort = tls ? HTTPS_PORT : HTTP_PORT;
             if (host != null && (page || (uri.getPort() > 0 && uri.getRawPath().isEmpty()))) {
                 String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
                 String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
                 return new ProbeTarget(
                         typed,
                         host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
-                        uri.getPort() > 0 ? uri.getPort() : usual,
+                        uri.getPort() > 0 ? uri.getPort() : defaultPort,
                         tls,
                         page ? Optional.of(path + query) : Optional.empty());
             }
-        } catch (URISyntaxException wrong) {
+        } catch (URISyntaxException invalid) {
             // Reported below, with the valid forms.
         }
         throw new IllegalArgumentException(
@@ -51,28 +51,28 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
                         .formatted(typed));
     }
 
-    /** Probes once, on a new connection. @param limitMs the timeout for connecting and for each read @return the reason for failure; empty on success */
-    Optional<String> ask(int limitMs) {
+    /** Probes once, on a new connection. @param timeoutMs the timeout for connecting and for each read @return the reason for failure; empty on success */
+    Optional<String> probe(int timeoutMs) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), limitMs);
-            socket.setSoTimeout(limitMs);
+            socket.connect(new InetSocketAddress(host, port), timeoutMs);
+            socket.setSoTimeout(timeoutMs);
             return path.isEmpty() ? Optional.empty() : page(socket, path.get());
         } catch (IOException failed) {
             return Optional.of(String.valueOf(failed.getMessage()));
         }
     }
 
-    private Optional<String> page(Socket plain, String wanted) throws IOException {
+    private Optional<String> page(Socket plain, String requestPath) throws IOException {
         try (Socket socket = tls ? encrypted(plain) : plain) {
             String request =
                     "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: aplomb-probe\r\nConnection: close\r\n\r\n"
-                            .formatted(wanted, hostField());
+                            .formatted(requestPath, hostField());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             InputStream in = socket.getInputStream();
-            String answer = new String(in.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
-            Matcher status = STATUS.matcher(answer);
+            String response = new String(in.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
+            Matcher status = STATUS.matcher(response);
             if (!status.lookingAt()) {
-                return Optional.of(answer.isEmpty() ? "closed without an answer" : "no HTTP");
+                return Optional.of(response.isEmpty() ? "closed without an answer" : "no HTTP");
             }
             int code = Integer.parseInt(status.group(1));
             return code < FIRST_BAD_STATUS ? Optional.empty() : Optional.of("status " + code);

@@ -5,8 +5,8 @@ import io.aplomb.base.time.Intervals;
 import io.aplomb.base.time.IsoTimes;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.text.Options;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.monitoring.incident.Timeline;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,7 +47,7 @@ public final class TimelineCommand {
     @FunctionalInterface
     public interface Labs {
         /** Returns the event directories of each lab. */
-        List<List<Path>> places() throws IOException;
+        List<List<Path>> paths() throws IOException;
     }
 
     /** @param cluster supplies the event lines of all nodes; empty if this machine is not in a running cluster */
@@ -71,23 +71,23 @@ public final class TimelineCommand {
                 .description(
                         "Shows the phases of each failover across all layers, and how long"
  + " clients were without service.");
-        command.addOption(Options.flag(LAST, "Show only the last incident."));
+        command.addOption(CliOptions.flag(LAST, "Show only the last incident."));
         command.addOption(
-                Options.text(
+                CliOptions.text(
                         SINCE,
                         "TIME",
                         "Show incidents that started after this: 30min, 2h, or an ISO 8601 time."));
-        command.addOption(Options.flag(EVENTS, "Show all events, not only the phases."));
+        command.addOption(CliOptions.flag(EVENTS, "Show all events, not only the phases."));
         command.addOption(
-                Options.text(
+                CliOptions.text(
                         NOTE,
                         "TEXT",
                         "Record what you are about to do, as the cause of what follows, and"
  + " print nothing."));
-        command.addOption(Options.flag(JSON, "Print JSON."));
+        command.addOption(CliOptions.flag(JSON, "Print JSON."));
         command.addOption(
-                Options.flag(HTML, "Print a self-contained HTML page."));
-        command.addOption(SpokenLanguage.option());
+                CliOptions.flag(HTML, "Print a self-contained HTML page."));
+        command.addOption(MessageLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0..*")
@@ -103,18 +103,18 @@ public final class TimelineCommand {
 
     /** Prints the timelines. Returns 1 for invalid arguments or an unreadable file. */
     public int run(ParseResult command) {
-        Optional<String> language = SpokenLanguage.asked(command);
-        Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
-        if (wrong.isEmpty() && command.hasMatchedOption(JSON) && command.hasMatchedOption(HTML)) {
-            wrong = Optional.of("--json and --html exclude each other");
+        Optional<String> language = MessageLanguage.requested(command);
+        Optional<String> usageError = language.flatMap(MessageLanguage::problem);
+        if (usageError.isEmpty() && command.hasMatchedOption(JSON) && command.hasMatchedOption(HTML)) {
+            usageError = Optional.of("--json and --html exclude each other");
         }
-        if (wrong.isPresent()) {
-            return failed(wrong.get());
+        if (usageError.isPresent()) {
+            return failed(usageError.get());
         }
         String note = command.matchedOptionValue(NOTE, "");
         if (!note.isBlank()) {
             try (EventJournal journal = EventJournal.open(environment, "note")) {
-                journal.tell(EventKind.NOTE, note.strip(), "");
+                journal.emit(EventKind.NOTE, note.strip(), "");
             }
             return 0;
         }
@@ -124,17 +124,17 @@ public final class TimelineCommand {
             return failed("'%s' is not a time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
         }
         try {
-            List<Path> places = command.matchedPositionalValue(0, List.of());
-            List<Timeline> told =
-                    (places.isEmpty() ? known() : Timeline.of(EventHistory.read(places)))
+            List<Path> paths = command.matchedPositionalValue(0, List.of());
+            List<Timeline> timelines =
+                    (paths.isEmpty() ? allTimelines() : Timeline.of(EventHistory.read(paths)))
                             .stream().filter(each -> each.beginMs() >= fromMs.getAsLong()).toList();
-            if (command.hasMatchedOption(LAST) && !told.isEmpty()) {
-                told = List.of(told.getLast());
+            if (command.hasMatchedOption(LAST) && !timelines.isEmpty()) {
+                timelines = List.of(timelines.getLast());
             }
-            TimelineWords words =
-                    new TimelineWords(
-                            SpokenLanguage.isFrench(language, environment), ZoneId.systemDefault());
-            out.print(text(command, told, words));
+            TimelineMessages messages =
+                    new TimelineMessages(
+                            MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
+            out.print(text(command, timelines, messages));
             out.flush();
             return 0;
         } catch (IOException unreadable) {
@@ -142,25 +142,25 @@ public final class TimelineCommand {
         }
     }
 
-    private static String text(ParseResult command, List<Timeline> told, TimelineWords words) {
+    private static String text(ParseResult command, List<Timeline> timelines, TimelineMessages messages) {
         if (command.hasMatchedOption(JSON)) {
-            return TimelineJson.of(told);
+            return TimelineJson.of(timelines);
         }
         if (command.hasMatchedOption(HTML)) {
-            return TimelineHtml.of(told, words);
+            return TimelineHtml.of(timelines, messages);
         }
         boolean events = command.hasMatchedOption(EVENTS);
         List<String> texts = new ArrayList<>();
-        told.forEach(each -> texts.add(TimelineText.of(each, words, events)));
-        return told.isEmpty() ? words.say("nothing") + "\n" : String.join("\n", texts);
+        timelines.forEach(each -> texts.add(TimelineText.of(each, messages, events)));
+        return timelines.isEmpty() ? messages.format("nothing") + "\n" : String.join("\n", texts);
     }
 
     /** Merges local and cluster events, since a daemon with another state directory records its events separately. */
-    private List<Timeline> known() throws IOException {
-        String here = EventHistory.lines(environment);
+    private List<Timeline> allTimelines() throws IOException {
+        String local = EventHistory.lines(environment);
         List<Timeline> all =
-                new ArrayList<>(Timeline.of(EventHistory.parse(here + cluster.get().orElse(""))));
-        for (List<Path> lab : labs.places()) {
+                new ArrayList<>(Timeline.of(EventHistory.parse(local + cluster.get().orElse(""))));
+        for (List<Path> lab : labs.paths()) {
             all.addAll(Timeline.of(EventHistory.read(lab)));
         }
         all.sort(Comparator.comparingLong(Timeline::beginMs));

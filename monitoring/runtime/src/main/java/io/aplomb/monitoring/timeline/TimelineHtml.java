@@ -32,62 +32,62 @@ final class TimelineHtml {
 
     private TimelineHtml() {}
 
-    static String of(List<Timeline> timelines, TimelineWords words) {
+    static String of(List<Timeline> timelines, TimelineMessages messages) {
         StringBuilder page = new StringBuilder("<!DOCTYPE html>\n<html lang=\"");
-        page.append(words.language())
+        page.append(messages.language())
                 .append("\">\n<head>\n<meta charset=\"utf-8\">\n<title>")
-                .append(escape(words.say("title.page")))
+                .append(escape(messages.format("title.page")))
                 .append(
                         "</title>\n"
                                 + "<meta name=\"viewport\" content=\"width=device-width\">\n"
                                 + "<style>\n")
                 .append(STYLE)
                 .append("</style>\n</head>\n<body>\n<main>\n<h1>")
-                .append(escape(words.say("title.page")))
+                .append(escape(messages.format("title.page")))
                 .append("</h1>\n");
         if (timelines.isEmpty()) {
-            page.append("<p>").append(escape(words.say("nothing"))).append("</p>\n");
+            page.append("<p>").append(escape(messages.format("nothing"))).append("</p>\n");
         }
-        timelines.forEach(timeline -> incident(page, timeline, words));
+        timelines.forEach(timeline -> incident(page, timeline, messages));
         return page.append("</main>\n</body>\n</html>\n").toString();
     }
 
-    private static void incident(StringBuilder page, Timeline timeline, TimelineWords words) {
+    private static void incident(StringBuilder page, Timeline timeline, TimelineMessages messages) {
         page.append("<section>\n<h2>")
-                .append(escape(words.title(timeline)))
+                .append(escape(messages.title(timeline)))
                 .append("</h2>\n<ul>\n");
-        words.summary(timeline)
+        messages.summary(timeline)
                 .forEach(line -> page.append("<li>").append(escape(line)).append("</li>\n"));
         page.append("</ul>\n");
-        head(page, words, "column.time", "column.phase", "column.cost", "column.what");
-        long wholeNs = timeline.steps().stream().mapToLong(Step::atNs).max().orElse(0);
+        head(page, messages, "column.time", "column.phase", "column.cost", "column.what");
+        long totalNs = timeline.steps().stream().mapToLong(Step::atNs).max().orElse(0);
         for (Step step : timeline.steps()) {
             page.append("<tr>");
-            cell(page, "n", words.offset(step.atNs()));
-            cell(page, "", words.phase(step.phase()));
-            cell(page, "n", step.costNs() == 0 ? "" : words.duration(step.costNs()));
-            cell(page, "", words.sentence(step));
-            page.append(bar(step, wholeNs)).append("</tr>\n");
+            cell(page, "n", messages.offset(step.atNs()));
+            cell(page, "", messages.phase(step.phase()));
+            cell(page, "n", step.costNs() == 0 ? "" : messages.duration(step.costNs()));
+            cell(page, "", messages.sentence(step));
+            page.append(bar(step, totalNs)).append("</tr>\n");
         }
         page.append("</tbody></table></div>\n<details><summary>")
-                .append(escape(words.say("events")))
+                .append(escape(messages.format("events")))
                 .append("</summary>\n");
-        head(page, words, "column.time", "column.machine", "column.process", "column.what");
+        head(page, messages, "column.time", "column.machine", "column.process", "column.what");
         for (Entry entry : timeline.entries()) {
             page.append("<tr>");
-            cell(page, "n", words.offset(entry.atNs()));
+            cell(page, "n", messages.offset(entry.atNs()));
             cell(page, "", entry.event().node());
             cell(page, "", entry.event().component());
-            cell(page, "", words.sentence(entry.event()));
+            cell(page, "", messages.sentence(entry.event()));
             page.append("</tr>\n");
         }
         page.append("</tbody></table></div>\n</details>\n</section>\n");
     }
 
-    private static void head(StringBuilder page, TimelineWords words, String... columns) {
+    private static void head(StringBuilder page, TimelineMessages messages, String... columns) {
         page.append("<div class=\"wide\" tabindex=\"0\"><table><thead><tr>");
         for (String column : columns) {
-            page.append("<th scope=\"col\">").append(escape(words.say(column))).append("</th>");
+            page.append("<th scope=\"col\">").append(escape(messages.format(column))).append("</th>");
         }
         page.append("</tr></thead><tbody>\n");
     }
@@ -99,14 +99,14 @@ final class TimelineHtml {
     }
 
     /** Renders a bar that places a phase within the incident; the preceding columns give the same values as numbers. */
-    private static String bar(Step step, long wholeNs) {
-        double whole = Math.max(1, wholeNs);
+    private static String bar(Step step, long totalNs) {
+        double total = Math.max(1, totalNs);
         return String.format(
                 Locale.ROOT,
                 "<td class=\"bar\" aria-hidden=\"true\"><span"
                         + " style=\"margin-left:%.1f%%;width:%.1f%%\"></span></td>",
-                100 * (step.atNs() - step.costNs()) / whole,
-                100 * step.costNs() / whole);
+                100 * (step.atNs() - step.costNs()) / total,
+                100 * step.costNs() / total);
     }
 
     private static String escape(String text) {

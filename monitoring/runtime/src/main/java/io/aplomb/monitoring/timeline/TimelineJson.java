@@ -1,7 +1,7 @@
 package io.aplomb.monitoring.timeline;
 
 import io.aplomb.host.events.EventLines;
-import io.aplomb.host.json.Json;
+import io.aplomb.host.json.SimpleJsonWriter;
 import io.aplomb.monitoring.incident.Timeline;
 import io.aplomb.monitoring.incident.Timeline.Absence;
 import io.aplomb.monitoring.incident.Timeline.Entry;
@@ -22,9 +22,9 @@ final class TimelineJson {
     private static final double US_PER_MS = 1_000;
 
     // The zone is irrelevant: these texts contain no times of day.
-    private static final List<TimelineWords> LANGUAGES =
+    private static final List<TimelineMessages> LANGUAGES =
             Stream.of(false, true)
-                    .map(french -> new TimelineWords(french, ZoneOffset.UTC))
+                    .map(french -> new TimelineMessages(french, ZoneOffset.UTC))
                     .toList();
 
     private TimelineJson() {}
@@ -32,15 +32,15 @@ final class TimelineJson {
     /** Returns an array of incidents, with a line terminator. */
     static String of(List<Timeline> timelines) {
         StringBuilder text = new StringBuilder();
-        Json.write(text, timelines.stream().map(TimelineJson::incident).toList());
+        SimpleJsonWriter.write(text, timelines.stream().map(TimelineJson::incident).toList());
         return text.append('\n').toString();
     }
 
     private static Map<String, Object> incident(Timeline timeline) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("begin", Instant.ofEpochMilli(timeline.beginMs()).toString());
-        json.put("title", inWords(words -> words.cost(timeline)));
-        json.put("summary", inWords(words -> words.summary(timeline)));
+        json.put("title", localized(messages -> messages.impact(timeline)));
+        json.put("summary", localized(messages -> messages.summary(timeline)));
         json.put("orderly", timeline.orderly());
         json.put("goesOn", timeline.goesOn());
         timeline.outage()
@@ -48,7 +48,7 @@ final class TimelineJson {
         json.put("phases", timeline.steps().stream().map(TimelineJson::step).toList());
         json.put("outages", timeline.outages().stream().map(TimelineJson::outage).toList());
         json.put("untroubled", timeline.untroubled());
-        json.put("requests", EventLines.figures(timeline.requests()));
+        json.put("requests", EventLines.measurements(timeline.requests()));
         json.put("lost", timeline.absences().stream().map(TimelineJson::absence).toList());
         json.put("events", timeline.entries().stream().map(TimelineJson::entry).toList());
         return json;
@@ -62,7 +62,7 @@ final class TimelineJson {
         json.put("kind", EventLines.name(step.event().kind()));
         json.put("subject", step.event().subject());
         json.put("node", step.event().node());
-        json.put("says", inWords(words -> words.sentence(step)));
+        json.put("says", localized(messages -> messages.sentence(step)));
         return json;
     }
 
@@ -85,14 +85,14 @@ final class TimelineJson {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("atMs", ms(entry.atNs()));
         json.putAll(EventLines.members(entry.event()));
-        json.put("says", inWords(words -> words.sentence(entry.event())));
+        json.put("says", localized(messages -> messages.sentence(entry.event())));
         return json;
     }
 
     /** Returns a text in each language: {@code {"en": ..., "fr": ...}}. */
-    private static Map<String, Object> inWords(Function<TimelineWords, Object> text) {
+    private static Map<String, Object> localized(Function<TimelineMessages, Object> text) {
         Map<String, Object> json = new LinkedHashMap<>();
-        LANGUAGES.forEach(words -> json.put(words.language(), text.apply(words)));
+        LANGUAGES.forEach(messages -> json.put(messages.language(), text.apply(messages)));
         return json;
     }
 

@@ -12,30 +12,30 @@ final class TimelineText {
     private TimelineText() {}
 
     /** Returns the text, with a line terminator. @param events whether to list all events in addition to the phases */
-    static String of(Timeline timeline, TimelineWords words, boolean events) {
-        StringBuilder text = new StringBuilder(words.title(timeline)).append("\n\n");
+    static String of(Timeline timeline, TimelineMessages messages, boolean events) {
+        StringBuilder text = new StringBuilder(messages.title(timeline)).append("\n\n");
         List<List<String>> rows = new ArrayList<>();
         for (Step step : timeline.steps()) {
             rows.add(
                     List.of(
-                            words.offset(step.atNs()),
-                            words.phase(step.phase()),
-                            step.costNs() == 0 ? "" : words.duration(step.costNs()),
-                            words.sentence(step)));
+                            messages.offset(step.atNs()),
+                            messages.phase(step.phase()),
+                            step.costNs() == 0 ? "" : messages.duration(step.costNs()),
+                            messages.sentence(step)));
         }
         table(text, rows);
         text.append('\n');
-        words.summary(timeline).forEach(line -> text.append("  ").append(line).append('\n'));
+        messages.summary(timeline).forEach(line -> text.append("  ").append(line).append('\n'));
         if (events) {
-            text.append("\n  ").append(words.say("events")).append("\n");
+            text.append("\n  ").append(messages.format("events")).append("\n");
             List<List<String>> all = new ArrayList<>();
             for (Entry entry : timeline.entries()) {
                 all.add(
                         List.of(
-                                words.offset(entry.atNs()),
+                                messages.offset(entry.atNs()),
                                 entry.event().node(),
                                 entry.event().component(),
-                                words.sentence(entry.event())));
+                                messages.sentence(entry.event())));
             }
             table(text, all);
         }

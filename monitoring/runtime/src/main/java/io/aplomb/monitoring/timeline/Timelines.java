@@ -14,16 +14,16 @@ public final class Timelines {
 
     private Timelines() {}
 
-    /** Returns the text of the incident with the longest outage, or a notice that there is none. @param places the event files and directories @param sinceMs the earliest start to include, in epoch milliseconds @throws IOException if a file cannot be read */
-    public static String gravest(List<Path> places, long sinceMs, boolean french)
+    /** Returns the text of the incident with the longest outage, or a notice that there is none. @param paths the event files and directories @param sinceMs the earliest start to include, in epoch milliseconds @throws IOException if a file cannot be read */
+    public static String worstIncident(List<Path> paths, long sinceMs, boolean french)
             throws IOException {
-        List<Timeline> all = Timeline.of(EventHistory.read(places));
-        TimelineWords words = new TimelineWords(french, ZoneId.systemDefault());
+        List<Timeline> all = Timeline.of(EventHistory.read(paths));
+        TimelineMessages messages = new TimelineMessages(french, ZoneId.systemDefault());
         return all.stream()
                 .filter(each -> each.beginMs() >= sinceMs)
                 .max(Comparator.comparingLong(Timelines::outageMs))
-                .map(gravest -> TimelineText.of(gravest, words, false))
-                .orElseGet(() -> words.say("nothing") + "\n");
+                .map(worstIncident -> TimelineText.of(worstIncident, messages, false))
+                .orElseGet(() -> messages.format("nothing") + "\n");
     }
 
     /** Returns incidents in the format of {@code aplomb timeline --json}, newest first. @param lines recorded events, one per line @param sinceMs the earliest start to include, in epoch milliseconds */
@@ -35,7 +35,7 @@ public final class Timelines {
     }
 
     private static long outageMs(Timeline timeline) {
-        if (timeline.costNothing()) {
+        if (timeline.hadNoClientImpact()) {
             return 0;
         }
         return timeline.outage().map(Timeline.Outage::ms).orElse(OptionalLong.empty()).orElse(0);

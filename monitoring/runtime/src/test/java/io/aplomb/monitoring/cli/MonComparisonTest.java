@@ -2,7 +2,7 @@ package io.aplomb.monitoring.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.Orphans;
+import io.aplomb.testkit.LeftoverProcesses;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
@@ -65,15 +65,15 @@ final class MonComparisonTest {
     /** Expected alerts: five for two failures and a recovery of http, two for sql and one for net. */
     private static final int ALERTS = 8;
 
-    private static final long PATIENCE_NS = Duration.ofSeconds(60).toNanos();
+    private static final long TIMEOUT_NS = Duration.ofSeconds(60).toNanos();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void alerts_ofServicesThatFailAndComeBack_areThoseOfMon() throws Exception {
         Path mon = RequiredTool.path("mon");
-        MonSite theirs = MonSite.make(folder.resolve("theirs"), WATCHES);
-        MonSite ours = MonSite.make(folder.resolve("ours"), WATCHES);
+        MonSite theirs = MonSite.make(directory.resolve("theirs"), WATCHES);
+        MonSite ours = MonSite.make(directory.resolve("ours"), WATCHES);
         String port = Integer.toString(Ports.free());
         Process process =
                 new ProcessBuilder(
@@ -85,23 +85,23 @@ final class MonComparisonTest {
                                 "-t",
                                 port)
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("said").toFile())
+                        .redirectOutput(directory.resolve("said").toFile())
                         .start();
-        try (WatchService changes = folder.getFileSystem().newWatchService();
+        try (WatchService changes = directory.getFileSystem().newWatchService();
                 RunningMon running =
                         new RunningMon(
-                                folder.resolve("run"),
+                                directory.resolve("run"),
                                 List.of(
                                         "-c",
                                         ours.configuration().toString(),
                                         "--state",
-                                        ours.folder().resolve("kept").toString()))) {
+                                        ours.directory().resolve("kept").toString()))) {
             for (MonSite site : List.of(theirs, ours)) {
                 var _ = site.state().register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
             }
-            long endNs = System.nanoTime() + PATIENCE_NS;
-            while (!(isThrough(theirs) && isThrough(ours)) && System.nanoTime() < endNs) {
-                assertThat(running.complaint()).isEmpty();
+            long endNs = System.nanoTime() + TIMEOUT_NS;
+            while (!(isComplete(theirs) && isComplete(ours)) && System.nanoTime() < endNs) {
+                assertThat(running.outputIfExited()).isEmpty();
                 WatchKey changed = changes.poll(5, TimeUnit.SECONDS);
                 if (changed != null) {
                     var _ = changed.pollEvents();
@@ -111,11 +111,11 @@ final class MonComparisonTest {
         } finally {
             process.destroy();
             boolean _ = process.waitFor(10, TimeUnit.SECONDS);
-            Orphans.end(folder);
+            LeftoverProcesses.killAll(directory);
         }
 
         assertThat(theirs.alerts())
-                .as(Files.readString(folder.resolve("said")))
+                .as(Files.readString(directory.resolve("said")))
                 .containsOnlyKeys("http", "net", "sql");
         assertThat(ours.alerts()).isEqualTo(theirs.alerts());
         for (String service : SERVICES) {
@@ -127,7 +127,7 @@ final class MonComparisonTest {
     }
 
     /** Returns whether each monitor has run three times and the resulting alerts have been recorded. */
-    private static boolean isThrough(MonSite site) throws IOException {
+    private static boolean isComplete(MonSite site) throws IOException {
         for (String service : SERVICES) {
             if (site.monitor(service).size() < 3) {
                 return false;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Test directory with Mon's layout, a monitor that fails on specified invocations, and an alert. Both scripts record how they are called. */
-record MonSite(Path folder) {
+record MonSite(Path directory) {
 
     private static final String MONITOR =
             """
@@ -35,14 +35,14 @@ record MonSite(Path folder) {
             """;
 
     /** Creates the directory with a mon.cf that contains these watches. */
-    static MonSite make(Path folder, String watches) throws IOException {
-        MonSite site = new MonSite(folder);
+    static MonSite make(Path directory, String watches) throws IOException {
+        MonSite site = new MonSite(directory);
         for (String name : List.of("mon.d", "alert.d", "state", "log", "kept")) {
-            Files.createDirectories(folder.resolve(name));
+            Files.createDirectories(directory.resolve(name));
         }
         site.script("mon.d/counting.monitor", MONITOR);
         site.script("alert.d/noting.alert", ALERT);
-        Files.createFile(folder.resolve("auth.cf"));
+        Files.createFile(directory.resolve("auth.cf"));
         String settings =
                 """
                 basedir = %1$s
@@ -56,34 +56,34 @@ record MonSite(Path folder) {
                 randstart = 0.01s
                 trapbind = 127.0.0.1
                 """
-                        .formatted(folder);
+                        .formatted(directory);
         Files.writeString(site.configuration(), settings + "\n" + watches);
         return site;
     }
 
     private void script(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.writeString(file, text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     Path configuration() {
-        return folder.resolve("mon.cf");
+        return directory.resolve("mon.cf");
     }
 
     /** Returns the directory in which the scripts record their calls. */
     Path state() {
-        return folder.resolve("state");
+        return directory.resolve("state");
     }
 
-    private String noted(String name) throws IOException {
+    private String recorded(String name) throws IOException {
         Path file = state().resolve(name);
         return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
     }
 
     /** Returns the recorded calls of a service's monitor, with timestamps masked. */
     List<String> monitor(String service) throws IOException {
-        return each(noted("monitors")).stream()
+        return each(recorded("monitors")).stream()
                 .filter(call -> variable(call, "MON_SERVICE").equals(service))
                 .toList();
     }
@@ -91,21 +91,21 @@ record MonSite(Path folder) {
     /** Returns the recorded alert calls per service in order, with timestamps masked. Calls for the same event run concurrently and are sorted alphabetically. */
     Map<String, List<List<String>>> alerts() throws IOException {
         Map<String, Map<String, TreeSet<String>>> all = new TreeMap<>();
-        for (String call : each(noted("alerts"))) {
-            String occasion = variable(call, "MON_ALERTTYPE") + variable(call, "MON_LAST_SUMMARY");
+        for (String call : each(recorded("alerts"))) {
+            String event = variable(call, "MON_ALERTTYPE") + variable(call, "MON_LAST_SUMMARY");
             all.computeIfAbsent(variable(call, "MON_SERVICE"), _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(occasion, _ -> new TreeSet<>())
+                    .computeIfAbsent(event, _ -> new TreeSet<>())
                     .add(call);
         }
-        Map<String, List<List<String>>> told = new TreeMap<>();
+        Map<String, List<List<String>>> byService = new TreeMap<>();
         all.forEach(
-                (service, occasions) ->
-                        told.put(service, occasions.values().stream().map(List::copyOf).toList()));
-        return told;
+                (service, events) ->
+                        byService.put(service, events.values().stream().map(List::copyOf).toList()));
+        return byService;
     }
 
-    private static List<String> each(String noted) {
-        return Arrays.stream(noted.split("(?m)^==\n"))
+    private static List<String> each(String recorded) {
+        return Arrays.stream(recorded.split("(?m)^==\n"))
                 .filter(call -> !call.isBlank())
                 .map(call -> call.replaceAll("\\b\\d{10}\\b", "TIME"))
                 .toList();

@@ -18,7 +18,7 @@ final class RunningMon implements AutoCloseable {
     private final CompletableFuture<Integer> end;
 
     /** Starts the command. @param run the runtime directory that holds its control socket */
-    RunningMon(Path run, List<String> words) {
+    RunningMon(Path run, List<String> arguments) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         MonRun mon =
                 new MonRun(
@@ -26,7 +26,7 @@ final class RunningMon implements AutoCloseable {
                         () -> signals,
                         out,
                         out);
-        end = CompletableFuture.supplyAsync(() -> mon.run(words), task -> new Thread(task).start());
+        end = CompletableFuture.supplyAsync(() -> mon.run(arguments), task -> new Thread(task).start());
     }
 
     /** Requests shutdown and returns the exit code. */
@@ -36,7 +36,7 @@ final class RunningMon implements AutoCloseable {
     }
 
     /** Returns the output if the command has already exited, otherwise an empty string. */
-    String complaint() {
+    String outputIfExited() {
         return end.isDone() ? printed.toString(StandardCharsets.UTF_8) : "";
     }
 

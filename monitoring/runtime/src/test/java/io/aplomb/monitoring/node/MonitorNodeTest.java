@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.SourcePosition;
 import io.aplomb.monitoring.availability.AvailabilityReport;
-import io.aplomb.monitoring.availability.Figures;
+import io.aplomb.monitoring.availability.AvailabilityMetrics;
 import io.aplomb.monitoring.availability.Ledger;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.model.MonitorSettings;
-import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.model.MonitorSettings.Locations;
 import io.aplomb.monitoring.model.MonitorSettings.Traps;
 import io.aplomb.monitoring.model.Service;
 import io.aplomb.monitoring.model.Service.Invocation;
-import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Dependencies;
 import io.aplomb.monitoring.model.Service.Objective;
-import io.aplomb.monitoring.model.Service.Rhythm;
+import io.aplomb.monitoring.model.Service.Schedule;
 import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.testkit.Ports;
@@ -41,9 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class MonitorNodeTest {
 
     private static final ServiceName SHOP = new ServiceName("web", "shop");
-    private static final long PATIENCE_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
@@ -63,20 +63,20 @@ final class MonitorNodeTest {
                                             true,
                                             new SourcePosition("mon.cf", 1, 1));
                                 }),
-                        new Rhythm(monitor.isPresent() ? 20 : 0, 0, 0, 0, 0),
+                        new Schedule(monitor.isPresent() ? 20 : 0, 0, 0, 0, 0),
                         Set.of(),
                         false,
                         TimePeriod.NEVER,
-                        Needs.NOTHING,
+                        Dependencies.NONE,
                         false,
                         Optional.empty(),
                         List.of(),
                         new Objective("application", 0.9, 0));
-        String here = folder.toString();
-        Places places = new Places(here, here, "", "", "", "", "", "", "");
+        String here = directory.toString();
+        Locations locations = new Locations(here, here, "", "", "", "", "", "", "");
         MonitorSettings settings =
                 new MonitorSettings(
-                        places,
+                        locations,
                         0,
                         0,
                         10,
@@ -96,11 +96,11 @@ final class MonitorNodeTest {
     }
 
     private String event() throws InterruptedException {
-        return String.valueOf(events.poll(PATIENCE_MS, TimeUnit.MILLISECONDS));
+        return String.valueOf(events.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS));
     }
 
     /** Makes the service go down, up and down again. */
-    private void goAndComeBack(int port) throws InterruptedException {
+    private void flapService(int port) throws InterruptedException {
         assertThat(event()).isEqualTo("SERVICE_DOWN web:shop 127.0.0.1");
         try (ScriptedServer _ = ScriptedServer.listening(port)) {
             assertThat(event()).startsWith("SERVICE_BACK web:shop");
@@ -108,59 +108,59 @@ final class MonitorNodeTest {
         assertThat(event()).startsWith("SERVICE_DOWN web:shop");
     }
 
-    private Figures figures(long fromMs, long toMs) throws IOException {
+    private AvailabilityMetrics metrics(long fromMs, long toMs) throws IOException {
         AvailabilityReport report =
-                Ledger.read(MonitorFiles.ledger(folder.resolve("kept")), 0).report(fromMs, toMs);
-        return report.services().getFirst().figures();
+                Ledger.read(MonitorFiles.ledger(directory.resolve("kept")), 0).report(fromMs, toMs);
+        return report.services().getFirst().metrics();
     }
 
     @Test
-    void service_thatComesAndGoes_isToldAndMeasured() throws Exception {
-        long beginMs = System.currentTimeMillis();
+    void flappingService_isReportedAndMeasured() throws Exception {
+        long startMs = System.currentTimeMillis();
         int port = Ports.free();
         MonitorConfig config = config(Optional.of("tcp.monitor -p " + port), 0);
-        try (MonitorFiles files = MonitorFiles.open(folder.resolve("kept"));
+        try (MonitorFiles files = MonitorFiles.open(directory.resolve("kept"));
                 MonitorNode _ = start(config, files)) {
-            goAndComeBack(port);
+            flapService(port);
         }
-        Figures figures = figures(beginMs, System.currentTimeMillis());
-        assertThat(figures.outages()).isEqualTo(2);
-        assertThat(figures.downMs()).isPositive();
-        assertThat(figures.upMs()).isPositive();
+        AvailabilityMetrics metrics = metrics(startMs, System.currentTimeMillis());
+        assertThat(metrics.outages()).isEqualTo(2);
+        assertThat(metrics.downMs()).isPositive();
+        assertThat(metrics.upMs()).isPositive();
     }
 
     /** The files are as a killed process leaves them, without an end marker. */
     @Test
     void time_afterAKill_isUnknownAndNotUp() throws Exception {
-        Path kept = Files.createDirectories(folder.resolve("kept"));
-        Path killed = folder.resolve("killed");
+        Path kept = Files.createDirectories(directory.resolve("kept"));
+        Path killed = directory.resolve("killed");
         int port = Ports.free();
         MonitorConfig config = config(Optional.of("tcp.monitor -p " + port), 0);
-        long beginMs = System.currentTimeMillis();
+        long startMs = System.currentTimeMillis();
         try (MonitorFiles files = MonitorFiles.open(killed);
                 MonitorNode _ = start(config, files)) {
-            goAndComeBack(port);
+            flapService(port);
             for (String name : List.of("availability", "measured")) {
                 Files.copy(killed.resolve(name), kept.resolve(name));
             }
         }
         long hourMs = 3_600_000;
         try (MonitorFiles later = MonitorFiles.open(kept)) {
-            later.measured(beginMs + hourMs);
+            later.markValidUntil(startMs + hourMs);
         }
-        Figures figures = figures(beginMs, beginMs + hourMs);
-        assertThat(figures.upMs()).isPositive();
-        assertThat(figures.unknownMs()).isGreaterThan(hourMs - 3 * PATIENCE_MS);
+        AvailabilityMetrics metrics = metrics(startMs, startMs + hourMs);
+        assertThat(metrics.upMs()).isPositive();
+        assertThat(metrics.unknownMs()).isGreaterThan(hourMs - 3 * TIMEOUT_MS);
     }
 
     @Test
-    void trap_isTakenFromThoseWhoMaySendIt() throws Exception {
+    void trap_isAcceptedOnlyFromAuthorizedSenders() throws Exception {
         Files.writeString(
-                folder.resolve("auth.cf"),
+                directory.resolve("auth.cf"),
                 "trap section\n127.0.0.1 shop " + Crypt.crypt("secret", "$6$salt") + "\n");
         try (DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             int port = freePort();
-            try (MonitorFiles files = MonitorFiles.open(folder.resolve("kept"));
+            try (MonitorFiles files = MonitorFiles.open(directory.resolve("kept"));
                     MonitorNode node = start(config(Optional.empty(), port), files)) {
                 send(client, port, "wrong", 0);
                 send(client, port, "secret", 1);

@@ -3,8 +3,8 @@ package io.aplomb.monitoring.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.monitoring.probe.Probe.Answer;
-import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.monitoring.probe.Probe.Result;
+import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
@@ -30,26 +30,26 @@ final class ProbesTest {
 
     private static final String HOST = "127.0.0.1";
 
-    private static Answer ask(String line, String... hosts) throws Exception {
-        List<String> words = List.of(line.split(" "));
-        return Probes.of(words.getFirst(), words.subList(1, words.size()))
+    private static Result runProbe(String line, String... hosts) throws Exception {
+        List<String> arguments = List.of(line.split(" "));
+        return Probes.of(arguments.getFirst(), arguments.subList(1, arguments.size()))
                 .orElseThrow()
-                .ask(List.of(hosts));
+                .check(List.of(hosts));
     }
 
     /** Runs a monitor against a server with this connection handler. The command line has a placeholder for the port. */
-    private static Answer ask(String line, Consumer<Wire> script) throws Exception {
+    private static Result runProbe(String line, Consumer<Wire> script) throws Exception {
         try (ScriptedServer server = ScriptedServer.running(script)) {
-            return ask(line.formatted(server.port()), HOST);
+            return runProbe(line.formatted(server.port()), HOST);
         }
     }
 
-    private static void assertGood(Answer answer) {
+    private static void assertGood(Result answer) {
         assertThat(answer.exit()).as(answer.output()).isZero();
     }
 
     /** Asserts Mon's output format: the failing hosts in alphabetical order on the first line, and the reasons below. */
-    private static void assertBad(Answer answer, String reason) {
+    private static void assertBad(Result answer, String reason) {
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.output()).startsWith(HOST + "\n\n").contains(reason);
     }
@@ -57,7 +57,7 @@ final class ProbesTest {
     @Test
     void tcp_ofSeveralHosts_namesThoseThatFail() throws Exception {
         try (ScriptedServer server = ScriptedServer.running(wire -> {})) {
-            Answer answer = ask("tcp.monitor -p " + server.port(), "127.0.0.3", HOST, "127.0.0.2");
+            Result answer = runProbe("tcp.monitor -p " + server.port(), "127.0.0.3", HOST, "127.0.0.2");
             assertThat(answer.exit()).isEqualTo(1);
             assertThat(answer.output())
                     .startsWith("127.0.0.2 127.0.0.3\n\n127.0.0.1: port")
@@ -66,12 +66,12 @@ final class ProbesTest {
     }
 
     @Test
-    void http_looksAtStatusAndContent() throws Exception {
-        assertGood(ask("http.monitor -p %d -u /cart -m shop", wire -> page(wire, "200 OK")));
+    void http_checksStatusAndContent() throws Exception {
+        assertGood(runProbe("http.monitor -p %d -u /cart -m shop", wire -> page(wire, "200 OK")));
         assertBad(
-                ask("http.monitor -p %d -m basket", wire -> page(wire, "200 OK")),
+                runProbe("http.monitor -p %d -m basket", wire -> page(wire, "200 OK")),
                 "'basket' not found in the response");
-        assertBad(ask("http.monitor -p %d", wire -> page(wire, "503 Away")), "HTTP/1.0 503 Away");
+        assertBad(runProbe("http.monitor -p %d", wire -> page(wire, "503 Away")), "HTTP/1.0 503 Away");
     }
 
     private static void page(Wire wire, String status) {
@@ -83,22 +83,22 @@ final class ProbesTest {
     @Test
     void smtp_mustSayThatItIsReady() throws Exception {
         assertGood(
-                ask(
+                runProbe(
                         "smtp.monitor -p %d",
                         wire -> wire.send("220-mail\r\n220 ready\r\n").readToEnd()));
-        assertBad(ask("smtp.monitor -p %d", wire -> wire.send("421 too busy\r\n")), "421 too busy");
+        assertBad(runProbe("smtp.monitor -p %d", wire -> wire.send("421 too busy\r\n")), "421 too busy");
     }
 
     @Test
-    void mysql_thatTakesNobody_isNotWell() throws Exception {
+    void mysql_refusingConnections_fails() throws Exception {
         assertGood(
-                ask(
+                runProbe(
                         "mysql.monitor --port %d",
                         wire -> wire.send(packet("\n8.0.36\0rest")).readToEnd()));
         byte[] refusal = packet("?\20\4Too many connections");
         refusal[4] = (byte) 0xff;
         assertBad(
-                ask("mysql.monitor --port %d", wire -> wire.send(refusal).readToEnd()),
+                runProbe("mysql.monitor --port %d", wire -> wire.send(refusal).readToEnd()),
                 "Too many connections");
     }
 
@@ -107,17 +107,17 @@ final class ProbesTest {
     }
 
     @Test
-    void postgresql_thatIsStarting_isNotWell_butOneThatDoesNotKnowUsIs() throws Exception {
+    void postgresql_startingUp_fails_butUnknownUserSucceeds() throws Exception {
         assertGood(
-                ask(
+                runProbe(
                         "postgresql.monitor --port %d",
                         wire -> wire.send("R\0\0\0\10\0\0\0\0").readToEnd()));
         assertGood(
-                ask(
+                runProbe(
                         "postgresql.monitor --port %d",
                         wire -> wire.send(error("C28000\0Mno such role\0\0")).readToEnd()));
         assertBad(
-                ask(
+                runProbe(
                         "postgresql.monitor --port %d",
                         wire ->
                                 wire.send(error("C57P03\0Mthe database system is starting up\0\0"))
@@ -130,7 +130,7 @@ final class ProbesTest {
     }
 
     @Test
-    void ldap_thatTakesABind_isWell() throws Exception {
+    void ldap_acceptingBind_succeeds() throws Exception {
         byte[] bound = {0x30, 0x0c, 2, 1, 1, 0x61, 7, 0x0a, 1, 0, 4, 0, 4, 0};
         Consumer<Wire> server =
                 wire -> {
@@ -139,25 +139,25 @@ final class ProbesTest {
                     wire.readToEnd();
                 };
         try (ScriptedServer ldap = ScriptedServer.running(server)) {
-            assertGood(ask("ldap.monitor --port " + ldap.port(), HOST));
+            assertGood(runProbe("ldap.monitor --port " + ldap.port(), HOST));
         }
-        assertBad(ask("ldap.monitor --port " + Ports.free(), HOST), "refused");
+        assertBad(runProbe("ldap.monitor --port " + Ports.free(), HOST), "refused");
     }
 
     @Test
-    void nameServer_withoutTheName_isNotWell() throws Exception {
+    void nameServer_withoutTheName_fails() throws Exception {
         try (DatagramSocket server =
                 new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             Thread _ = Thread.ofVirtual().start(() -> answerNames(server));
             String line = "dns-query.monitor -t 5 -p %d -n ".formatted(server.getLocalPort());
-            assertGood(ask(line + "shop.example", HOST));
-            assertBad(ask(line + "none.example", HOST), "no such name (none.example)");
+            assertGood(runProbe(line + "shop.example", HOST));
+            assertBad(runProbe(line + "none.example", HOST), "no such name (none.example)");
         }
     }
 
     /** The servers are 127.0.0.1, the master, and 127.0.0.2, which has an older zone. */
     @Test
-    void nameServer_withAnOldZone_isNotWell() throws Exception {
+    void nameServer_withAnOldZone_fails() throws Exception {
         try (DatagramSocket master = new DatagramSocket(new InetSocketAddress(HOST, 0));
                 DatagramSocket other =
                         new DatagramSocket(
@@ -167,9 +167,9 @@ final class ProbesTest {
             String line =
                     "dns.monitor -zone shop.example -master %s -port %d"
                             .formatted(HOST, master.getLocalPort());
-            assertGood(ask(line, HOST));
-            assertGood(ask(line + " -serial_threshold 2", "127.0.0.2"));
-            assertThat(ask(line, HOST, "127.0.0.2").output())
+            assertGood(runProbe(line, HOST));
+            assertGood(runProbe(line + " -serial_threshold 2", "127.0.0.2"));
+            assertThat(runProbe(line, HOST, "127.0.0.2").output())
                     .startsWith("127.0.0.2\n\n127.0.0.1: shop.example\n")
                     .contains("127.0.0.2: shop.example: serial is 5, the master has 7");
         }
@@ -216,57 +216,57 @@ final class ProbesTest {
     }
 
     @Test
-    void certificate_thatEndsSoon_isTold(@TempDir Path folder) throws Exception {
+    void certificate_expiringSoon_fails(@TempDir Path directory) throws Exception {
         String openssl = RequiredTool.path("openssl").toString();
         Process made =
                 openssl(
-                        folder,
+                        directory,
                         openssl
                                 + " req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem"
                                 + " -days 9 -subj /CN=shop -addext subjectAltName=IP:127.0.0.1");
-        String said = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(made.waitFor()).as(said).isZero();
+        String output = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(made.waitFor()).as(output).isZero();
         int port = Ports.free();
         Process server =
                 openssl(
-                        folder,
+                        directory,
                         openssl
                                 + " s_server -www -cert cert.pem -key key.pem -accept 127.0.0.1:"
                                 + port);
         try (BufferedReader out = server.inputReader()) {
             assertThat(out.lines().anyMatch("ACCEPT"::equals)).isTrue();
             String line = "sslcert.monitor -p %d -d ".formatted(port);
-            assertGood(ask(line + "3", HOST));
-            assertBad(ask(line + "30", HOST), "certificate expires at ");
+            assertGood(runProbe(line + "3", HOST));
+            assertBad(runProbe(line + "30", HOST), "certificate expires at ");
         } finally {
             server.destroy();
         }
     }
 
-    private static Process openssl(Path folder, String line) throws IOException {
+    private static Process openssl(Path directory, String line) throws IOException {
         return new ProcessBuilder(line.split(" "))
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
     }
 
     @Test
-    void machine_belowItsLimits_isWell() throws Exception {
-        assertGood(ask("memory.monitor 100"));
-        assertThat(ask("memory.monitor 0").exit()).isEqualTo(1);
-        assertGood(ask("ps.monitor nobody-is-called-so:0-0"));
-        assertThat(ask("ps.monitor nobody-is-called-so:1-").output())
+    void machine_belowItsLimits_succeeds() throws Exception {
+        assertGood(runProbe("memory.monitor 100"));
+        assertThat(runProbe("memory.monitor 0").exit()).isEqualTo(1);
+        assertGood(runProbe("ps.monitor nobody-is-called-so:0-0"));
+        assertThat(runProbe("ps.monitor nobody-is-called-so:1-").output())
                 .startsWith("nobody-is-called-so:0\n");
-        assertGood(ask("freespace.monitor /proc:0"));
-        assertThat(ask("freespace.monitor /nowhere:10%").output())
+        assertGood(runProbe("freespace.monitor /proc:0"));
+        assertThat(runProbe("freespace.monitor /nowhere:10%").output())
                 .startsWith("/nowhere is not a mount point");
     }
 
     @Test
-    void words_thatAProbeDoesNotKnow_areToldBeforeItRuns() {
-        assertThatThrownBy(() -> ask("tcp.monitor -x 3"))
-                .isInstanceOf(WordsException.class)
+    void unknownArguments_areRejectedBeforeRunning() {
+        assertThatThrownBy(() -> runProbe("tcp.monitor -x 3"))
+                .isInstanceOf(InvalidArgumentsException.class)
                 .hasMessage("unknown option -x; valid options are -p -t");
-        assertThatThrownBy(() -> ask("tcp.monitor -p 70000")).hasMessage("70000 is not a valid port");
+        assertThatThrownBy(() -> runProbe("tcp.monitor -p 70000")).hasMessage("70000 is not a valid port");
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.aplomb.monitoring.availability.Expectation;
+import io.aplomb.monitoring.availability.AvailabilityObjective;
 import io.aplomb.monitoring.availability.LedgerLine;
 import io.aplomb.monitoring.model.ServiceName;
-import io.aplomb.monitoring.watch.Presence;
+import io.aplomb.monitoring.watch.AvailabilityState;
 import io.aplomb.testkit.DocumentedText;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,32 +22,32 @@ final class AvailabilityTextTest {
     private static final ServiceName DATA = new ServiceName("db", "sql");
     private static final long END_MS = Instant.parse("2026-12-01T00:00:00Z").toEpochMilli();
     private static final Duration MONTH = Duration.ofDays(30);
-    private static final long BEGIN_MS = END_MS - MONTH.toMillis();
+    private static final long START_MS = END_MS - MONTH.toMillis();
 
     private final StringBuilder ledger = new StringBuilder();
 
-    private void at(String time, ServiceName service, Presence presence) {
-        long atMs = BEGIN_MS + Duration.parse(time).toMillis();
-        ledger.append(new LedgerLine.Changed(atMs, service, presence, false).text());
+    private void at(String time, ServiceName service, AvailabilityState state) {
+        long atMs = START_MS + Duration.parse(time).toMillis();
+        ledger.append(new LedgerLine.Changed(atMs, service, state, false).text());
     }
 
     private List<String> month() {
-        Expectation shop = new Expectation("application", 0.999, 10_000);
-        Expectation data = new Expectation("database", 0.9999, 10_000);
-        ledger.append(new LedgerLine.Expected(BEGIN_MS, SHOP, shop).text());
-        ledger.append(new LedgerLine.Expected(BEGIN_MS, DATA, data).text());
-        at("PT0S", SHOP, Presence.UP);
-        at("PT0S", DATA, Presence.UP);
-        at("P4DT3H", SHOP, Presence.DOWN);
-        at("P4DT3H2M10S", SHOP, Presence.UP);
-        at("P11D", DATA, Presence.DOWN);
-        at("P11DT6M", DATA, Presence.UP);
-        at("P20D", SHOP, Presence.DOWN);
-        at("P20DT41S", SHOP, Presence.UP);
-        at("P21D", SHOP, Presence.UNKNOWN);
-        at("P21D", DATA, Presence.UNKNOWN);
-        at("P21DT2H", SHOP, Presence.UP);
-        at("P21DT2H", DATA, Presence.UP);
+        AvailabilityObjective shop = new AvailabilityObjective("application", 0.999, 10_000);
+        AvailabilityObjective data = new AvailabilityObjective("database", 0.9999, 10_000);
+        ledger.append(new LedgerLine.ObjectiveSet(START_MS, SHOP, shop).text());
+        ledger.append(new LedgerLine.ObjectiveSet(START_MS, DATA, data).text());
+        at("PT0S", SHOP, AvailabilityState.UP);
+        at("PT0S", DATA, AvailabilityState.UP);
+        at("P4DT3H", SHOP, AvailabilityState.DOWN);
+        at("P4DT3H2M10S", SHOP, AvailabilityState.UP);
+        at("P11D", DATA, AvailabilityState.DOWN);
+        at("P11DT6M", DATA, AvailabilityState.UP);
+        at("P20D", SHOP, AvailabilityState.DOWN);
+        at("P20DT41S", SHOP, AvailabilityState.UP);
+        at("P21D", SHOP, AvailabilityState.UNKNOWN);
+        at("P21D", DATA, AvailabilityState.UNKNOWN);
+        at("P21DT2H", SHOP, AvailabilityState.UP);
+        at("P21DT2H", DATA, AvailabilityState.UP);
         ledger.append(new LedgerLine.Ended(END_MS).text());
         return List.of(ledger.toString());
     }
@@ -56,7 +56,7 @@ final class AvailabilityTextTest {
     void report_isThatOfTheManual() throws Exception {
         String text =
                 new AvailabilityText(false, ZoneOffset.UTC)
-                        .of(Measurements.report(month(), MONTH, END_MS));
+                        .of(AvailabilityReports.report(month(), MONTH, END_MS));
         assertThat(text).isEqualTo(DocumentedText.block("docs/guides/availability.md", "From "));
     }
 
@@ -69,7 +69,7 @@ final class AvailabilityTextTest {
     @Test
     void json_hasWhatTheConsoleShows() {
         JsonObject json =
-                JsonParser.parseString(Measurements.json(month(), MONTH, END_MS)).getAsJsonObject();
+                JsonParser.parseString(AvailabilityReports.json(month(), MONTH, END_MS)).getAsJsonObject();
         JsonObject data = json.getAsJsonArray("services").get(0).getAsJsonObject();
         assertThat(data.get("name").getAsString()).isEqualTo("sql");
         assertThat(data.get("class").getAsInt()).isEqualTo(3);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.monitoring.timeline.ProbeSeries.Attempt;
-import io.aplomb.monitoring.timeline.ProbeSeries.Change;
+import io.aplomb.monitoring.timeline.ProbeSeries.Transition;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import java.util.List;
@@ -20,34 +20,34 @@ class ProbeTest {
     private final ProbeSeries series = new ProbeSeries();
 
     /** Runs an attempt that starts at the given millisecond and ends one later. */
-    private List<Change> ask(long ms, Optional<String> failure) {
+    private List<Transition> ask(long ms, Optional<String> failure) {
         return series.end(series.begin(ms * MS), (ms + 1) * MS, failure);
     }
 
     @Test
-    void outage_lastsFromTheFirstVainQuestionToTheNextAnswer() {
+    void outage_lastsFromTheFirstFailedAttemptToTheNextSuccess() {
         assertThat(ask(1, GOOD)).isEmpty();
-        assertThat(ask(10, BAD)).containsExactly(new Change.Stopped(10 * MS, "Connection refused"));
+        assertThat(ask(10, BAD)).containsExactly(new Transition.Stopped(10 * MS, "Connection refused"));
         assertThat(ask(20, BAD)).isEmpty();
         assertThat(ask(30, GOOD)).as("not sure yet").isEmpty();
-        assertThat(ask(200, GOOD)).containsExactly(new Change.Back(31 * MS, 21 * MS, 2));
+        assertThat(ask(200, GOOD)).containsExactly(new Transition.Recovered(31 * MS, 21 * MS, 2));
         assertThat(ask(210, GOOD)).isEmpty();
     }
 
     @Test
-    void service_thatAnswersEveryOtherQuestion_hasOneOutage() {
+    void service_thatFailsEveryOtherAttempt_hasOneOutage() {
         assertThat(ask(0, BAD)).hasSize(1);
         for (int ms = 10; ms < 1_000; ms += 20) {
             assertThat(ask(ms, GOOD)).isEmpty();
             assertThat(ask(ms + 10, BAD)).isEmpty();
         }
         assertThat(ask(1_010, GOOD)).isEmpty();
-        assertThat(ask(1_200, GOOD)).containsExactly(new Change.Back(1_011 * MS, 1_011 * MS, 51));
+        assertThat(ask(1_200, GOOD)).containsExactly(new Transition.Recovered(1_011 * MS, 1_011 * MS, 51));
     }
 
     /** A dead machine never responds, so the first two attempts are still pending when the third succeeds. */
     @Test
-    void questions_thatWaitInVain_doNotHideALaterAnswer() {
+    void hangingAttempts_doNotHideALaterSuccess() {
         Attempt first = series.begin(10 * MS);
         Attempt second = series.begin(20 * MS);
         assertThat(ask(30, GOOD)).isEmpty();
@@ -56,8 +56,8 @@ class ProbeTest {
         assertThat(series.waiting()).isEqualTo(4);
         assertThat(series.end(first, 910 * MS, BAD))
                 .containsExactly(
-                        new Change.Stopped(10 * MS, "Connection refused"),
-                        new Change.Back(31 * MS, 21 * MS, 2));
+                        new Transition.Stopped(10 * MS, "Connection refused"),
+                        new Transition.Recovered(31 * MS, 21 * MS, 2));
         assertThat(series.waiting()).isZero();
     }
 
@@ -80,13 +80,13 @@ class ProbeTest {
     }
 
     @Test
-    void goodAnswer_isAnyButAFault() {
+    void success_isAnyStatusBelow500() {
         assertThat(answered("HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n")).isEmpty();
         assertThat(answered("HTTP/1.1 503 No\r\nContent-Length: 0\r\n\r\n")).hasValue("status 503");
         assertThat(answered("SSH-2.0\r\n")).hasValue("no HTTP");
         assertThat(answered("")).hasValue("closed without an answer");
         ProbeTarget nobody = ProbeTarget.parse("127.0.0.1:" + Ports.free());
-        assertThat(nobody.ask(1_000)).hasValue("Connection refused");
+        assertThat(nobody.probe(1_000)).hasValue("Connection refused");
     }
 
     private static Optional<String> answered(String answer) {
@@ -96,7 +96,7 @@ class ProbeTest {
                             var _ = wire.readHead();
                             var _ = wire.send(answer);
                         })) {
-            return ProbeTarget.parse("http://127.0.0.1:" + server.port() + "/").ask(10_000);
+            return ProbeTarget.parse("http://127.0.0.1:" + server.port() + "/").probe(10_000);
         }
     }
 }

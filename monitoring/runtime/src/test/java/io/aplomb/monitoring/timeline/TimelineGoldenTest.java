@@ -6,7 +6,7 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Phase;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.monitoring.incident.Timeline;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Golden tests for recorded and handwritten histories: {@code NAME.jsonl} holds the events, and {@code NAME.en.txt} and {@code NAME.fr.txt} the expected timelines. */
 class TimelineGoldenTest {
 
-    private static final TimelineWords ENGLISH = new TimelineWords(false, ZoneOffset.UTC);
-    private static final TimelineWords FRENCH = new TimelineWords(true, ZoneOffset.UTC);
+    private static final TimelineMessages ENGLISH = new TimelineMessages(false, ZoneOffset.UTC);
+    private static final TimelineMessages FRENCH = new TimelineMessages(true, ZoneOffset.UTC);
 
     private static Path file(String name) throws URISyntaxException {
         URL url = Objects.requireNonNull(TimelineGoldenTest.class.getResource(name), name);
@@ -35,63 +35,63 @@ class TimelineGoldenTest {
         return Timeline.of(EventHistory.read(List.of(file(name + ".jsonl"))));
     }
 
-    private static String text(List<Timeline> told, TimelineWords words, boolean events) {
-        return told.stream()
-                .map(each -> TimelineText.of(each, words, events))
+    private static String text(List<Timeline> output, TimelineMessages messages, boolean events) {
+        return output.stream()
+                .map(each -> TimelineText.of(each, messages, events))
                 .collect(Collectors.joining("\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"balancers", "switchover", "cluster"})
-    void history_isToldAsBefore(String name) throws Exception {
-        List<Timeline> told = read(name);
-        assertThat(text(told, ENGLISH, name.equals("cluster")))
+    void history_matchesTheGoldenFiles(String name) throws Exception {
+        List<Timeline> output = read(name);
+        assertThat(text(output, ENGLISH, name.equals("cluster")))
                 .isEqualTo(Files.readString(file(name + ".en.txt")));
-        assertThat(text(told, FRENCH, false)).isEqualTo(Files.readString(file(name + ".fr.txt")));
+        assertThat(text(output, FRENCH, false)).isEqualTo(Files.readString(file(name + ".fr.txt")));
     }
 
     @Test
-    void gravest_isWhatClientsFelt_notWhatWasAwayLongest() throws Exception {
+    void worstIncident_isByClientImpact_notByLongestAbsence() throws Exception {
         assertThat(read("unfelt").getFirst().outage().orElseThrow().ms()).hasValue(11_000);
         assertThat(
-                        Timelines.gravest(
+                        Timelines.worstIncident(
                                 List.of(file("unfelt.jsonl"), file("balancers.jsonl")), 0, false))
                 .contains("348 ms of downtime");
     }
 
     @Test
-    void programs_areToldTheTextsOfBothLanguages() throws Exception {
-        Timeline told = read("balancers").getFirst();
-        String json = TimelineJson.of(List.of(told));
-        for (TimelineWords words : List.of(ENGLISH, FRENCH)) {
-            assertThat(json).contains(words.cost(told)).contains(words.summary(told));
-            told.steps().forEach(step -> assertThat(json).contains(words.sentence(step)));
+    void json_hasTheTextsOfBothLanguages() throws Exception {
+        Timeline output = read("balancers").getFirst();
+        String json = TimelineJson.of(List.of(output));
+        for (TimelineMessages messages : List.of(ENGLISH, FRENCH)) {
+            assertThat(json).contains(messages.impact(output)).contains(messages.summary(output));
+            output.steps().forEach(step -> assertThat(json).contains(messages.sentence(step)));
         }
     }
 
     @Test
     void guide_showsWhatTheProgramPrints() throws Exception {
 
-        String guide = Files.readString(ProjectFolder.root().resolve("docs/guides/timeline.md"));
+        String guide = Files.readString(ProjectDirectory.root().resolve("docs/guides/timeline.md"));
         assertThat(guide).contains("```\n" + text(read("balancers"), ENGLISH, false) + "```");
     }
 
     @Test
-    void everyKindAndPhase_hasWordsInBothLanguages() {
-        for (TimelineWords words : List.of(ENGLISH, FRENCH)) {
+    void everyKindAndPhase_hasMessagesInBothLanguages() {
+        for (TimelineMessages messages : List.of(ENGLISH, FRENCH)) {
             for (EventKind kind : EventKind.values()) {
-                assertThat(words.say(kind.name(), "subject", "node", "1 ms", "start")).isNotBlank();
+                assertThat(messages.format(kind.name(), "subject", "node", "1 ms", "start")).isNotBlank();
             }
             for (Phase phase : Phase.values()) {
-                assertThat(words.phase(phase)).isNotBlank();
+                assertThat(messages.phase(phase)).isNotBlank();
             }
         }
     }
 
     @Test
-    void page_escapesWhatOthersWrote() throws Exception {
-        List<Timeline> told = read("switchover");
-        String page = TimelineHtml.of(told, FRENCH);
+    void page_escapesUntrustedText() throws Exception {
+        List<Timeline> output = read("switchover");
+        String page = TimelineHtml.of(output, FRENCH);
         assertThat(page)
                 .startsWith("<!DOCTYPE html>\n<html lang=\"fr\">")
                 .contains("prefers-color-scheme:dark", "&lt;b&gt;")

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** In-process client for a daemon's admin socket, using the same protocol as the program. It starts no process per command, so hundreds take only seconds. Thread-safe. */
 public final class AdminSocket {
     /** Result of a command. */
-    public record Said(int exitCode, String output, String errors) {
+    public record Result(int exitCode, String output, String errors) {
         boolean succeeded() {
             return exitCode == 0;
         }
@@ -30,19 +30,19 @@ public final class AdminSocket {
 
     /** Returns the socket of a machine's daemon, whether or not it is running. */
     public static AdminSocket of(LabMachine machine) {
-        return new AdminSocket(machine.folder().resolve("state/admin.sock"));
+        return new AdminSocket(machine.directory().resolve("state/admin.sock"));
     }
 
     /** Runs a command that reads no file. */
-    public Said ask(String... words) throws IOException {
-        return askWithInput("", words);
+    public Result ask(String... arguments) throws IOException {
+        return runWithInput("", arguments);
     }
 
-    /** Runs a command. @param input the content returned for any file that the command reads @throws AdminClient.NobodyThereException if no daemon is running @throws IOException if the daemon exits before responding */
-    Said askWithInput(String input, String... words) throws IOException {
-        Person person = new Person(List.of(words), input);
-        int code = AdminClient.carryOut(path, person);
-        return new Said(code, person.written.text(), person.complaints.text());
+    /** Runs a command. @param input the content returned for any file that the command reads @throws AdminClient.NotListeningException if no daemon is running @throws IOException if the daemon exits before responding */
+    Result runWithInput(String input, String... arguments) throws IOException {
+        TestCaller caller = new TestCaller(List.of(arguments), input);
+        int code = AdminClient.execute(path, caller);
+        return new Result(code, caller.stdout.text(), caller.stderr.text());
     }
 
     private static final class Text {
@@ -55,14 +55,14 @@ public final class AdminSocket {
     }
 
     /** Caller without a terminal and with a single input file. */
-    private static final class Person implements Caller {
+    private static final class TestCaller implements Caller {
         private final AdminRequest request;
         private final String input;
-        private final Text written = new Text();
-        private final Text complaints = new Text();
+        private final Text stdout = new Text();
+        private final Text stderr = new Text();
 
-        Person(List<String> words, String input) {
-            this.request = new AdminRequest(words, Map.of(), 0, 0);
+        TestCaller(List<String> arguments, String input) {
+            this.request = new AdminRequest(arguments, Map.of(), 0, 0);
             this.input = input;
         }
 
@@ -73,12 +73,12 @@ public final class AdminSocket {
 
         @Override
         public PrintStream out() {
-            return written.stream;
+            return stdout.stream;
         }
 
         @Override
         public PrintStream err() {
-            return complaints.stream;
+            return stderr.stream;
         }
 
         @Override

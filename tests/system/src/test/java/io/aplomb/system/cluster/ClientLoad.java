@@ -2,7 +2,7 @@ package io.aplomb.system.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -16,14 +16,14 @@ public final class ClientLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int SERVICE_PORT = 7;
     private static final int PAUSE_MS = 10;
-    private static final int ANSWER_LIMIT_MS = 500;
+    private static final int RESPONSE_TIMEOUT_MS = 500;
     private static final byte[] LINE = "are you there?\n".getBytes(US_ASCII);
 
     private final ClusterLab lab;
     private final String address;
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopped;
-    private long answers;
+    private long responses;
     private long seenNs = System.nanoTime();
     private long longestGapNs;
 
@@ -45,9 +45,9 @@ public final class ClientLoad implements AutoCloseable {
         while (!stopped) {
             try (SocketChannel channel = lab.clientChannel()) {
                 Socket socket = channel.socket();
-                socket.connect(new InetSocketAddress(address, SERVICE_PORT), ANSWER_LIMIT_MS);
-                socket.setSoTimeout(ANSWER_LIMIT_MS);
-                talk(socket);
+                socket.connect(new InetSocketAddress(address, SERVICE_PORT), RESPONSE_TIMEOUT_MS);
+                socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
+                exchangeLines(socket);
             } catch (IOException gone) {
                 // The address is moving to another machine; reconnect.
                 pause();
@@ -55,34 +55,34 @@ public final class ClientLoad implements AutoCloseable {
         }
     }
 
-    private void talk(Socket socket) throws IOException {
+    private void exchangeLines(Socket socket) throws IOException {
         while (!stopped) {
             socket.getOutputStream().write(LINE);
             if (socket.getInputStream().readNBytes(LINE.length).length < LINE.length) {
                 return;
             }
-            answered(System.nanoTime());
+            recordResponse(System.nanoTime());
             pause();
         }
     }
 
     private void pause() {
         try {
-            Patience.pause(PAUSE_MS);
+            Polling.pause(PAUSE_MS);
         } catch (InterruptedException ended) {
             stopped = true;
         }
     }
 
-    private synchronized void answered(long nowNs) {
-        answers++;
+    private synchronized void recordResponse(long nowNs) {
+        responses++;
         longestGapNs = Math.max(longestGapNs, nowNs - seenNs);
         seenNs = nowNs;
     }
 
     /** Returns the total number of lines echoed to all clients. */
-    public synchronized long answers() {
-        return answers;
+    public synchronized long responses() {
+        return responses;
     }
 
     /** Returns the longest time in which no client got a response. */
@@ -91,7 +91,7 @@ public final class ClientLoad implements AutoCloseable {
     }
 
     /** Resets the longest gap. */
-    public synchronized void forgetGaps() {
+    public synchronized void resetGaps() {
         seenNs = System.nanoTime();
         longestGapNs = 0;
     }
@@ -99,6 +99,6 @@ public final class ClientLoad implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        threads.forEach(Patience::join);
+        threads.forEach(Polling::join);
     }
 }

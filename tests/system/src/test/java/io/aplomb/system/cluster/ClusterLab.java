@@ -8,16 +8,16 @@ import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.topology.FileSource;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.Endpoint;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
 import io.aplomb.lab.topology.MachinePlan.ServicePlan;
 import io.aplomb.lab.topology.Topology;
-import io.aplomb.testkit.Patience;
-import io.aplomb.testkit.Patience.Probe;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Polling.Probe;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,15 +44,15 @@ public final class ClusterLab implements AutoCloseable {
     private static final int LOG_TAIL_CHARACTERS = 6000;
     private static final int LOG_ERRORS = 3;
 
-    private final Path folder;
+    private final Path directory;
     private final Path aplomb;
     private final Lab lab;
     private final Map<String, LabProcess> daemons = new ConcurrentHashMap<>();
 
     private final PowerSwitch power;
 
-    private ClusterLab(Path folder, Path aplomb, Lab lab) throws IOException {
-        this.folder = folder;
+    private ClusterLab(Path directory, Path aplomb, Lab lab) throws IOException {
+        this.directory = directory;
         this.aplomb = aplomb;
         this.lab = lab;
         ServerSocketChannel outlet = lab.machine(CLIENT).call(ServerSocketChannel::open);
@@ -61,24 +61,24 @@ public final class ClusterLab implements AutoCloseable {
 
     /** Boots the machines without starting Aplomb. @param aplomb the launcher @param names the machines' host names, which they can all resolve @param networks the first three bytes of each network, such as {@code 192.168.1.} */
     public static ClusterLab boot(
-            Path folder, Path aplomb, List<String> names, List<String> networks) throws Exception {
-        RequiredRights.root();
+            Path directory, Path aplomb, List<String> names, List<String> networks) throws Exception {
+        RequiredPrivileges.root();
         for (String tool : List.of("ip", "nft", "nsenter", "socat", "unshare")) {
             var _ = RequiredTool.path(tool);
         }
         List<MachinePlan> machines = new ArrayList<>();
         for (String name : names) {
             int number = FIRST_NUMBER + machines.size();
-            machines.add(plan(name, addresses(networks, number), folder.resolve(name)));
+            machines.add(plan(name, addresses(networks, number), directory.resolve(name)));
         }
         machines.add(MachinePlan.of(CLIENT, addresses(networks.subList(0, 1), CLIENT_NUMBER)));
         Map<String, IpNetwork> lans = new LinkedHashMap<>();
         networks.forEach(each -> lans.put(each, IpNetwork.parse(each + "0/24")));
         Topology topology = new Topology("cluster", "", "", lans, machines, Map.of(), List.of());
-        Settings settings = new Settings(folder, aplomb, List.of(Resources.folder()), _ -> {});
-        ClusterLab lab = new ClusterLab(folder, aplomb, Lab.up(topology, settings));
+        Settings settings = new Settings(directory, aplomb, List.of(LabScripts.directory()), _ -> {});
+        ClusterLab lab = new ClusterLab(directory, aplomb, Lab.up(topology, settings));
         for (LabMachine machine : lab.machines()) {
-            machine.setVariable("APLOMB_STATE", machine.folder().resolve("state").toString());
+            machine.setVariable("APLOMB_STATE", machine.directory().resolve("state").toString());
         }
         return lab;
     }
@@ -123,13 +123,13 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     /** Returns the commands that the power switch received, such as {@code off n2}. */
-    public List<String> powerOrders() {
-        return power.orders();
+    public List<String> powerCommands() {
+        return power.commands();
     }
 
     /** Returns the directory that all machines share. */
     public Path shared() {
-        return folder;
+        return directory;
     }
 
     /** Opens an unconnected socket on the client machine. */
@@ -138,23 +138,23 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     /** Starts receiving webhooks on a port of the client machine. */
-    public HookReceiver takeHooks(int port) throws IOException {
+    public HookReceiver receiveWebhooks(int port) throws IOException {
         ServerSocketChannel listener = lab.machine(CLIENT).call(ServerSocketChannel::open);
         return new HookReceiver(listener.bind(new InetSocketAddress(port)));
     }
 
     /** Runs Aplomb on a machine and waits for it to exit. */
-    public Outcome ask(LabMachine machine, String... words) throws IOException {
+    public ProgramResult run(LabMachine machine, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(aplomb.toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return machine.run(command);
     }
 
     /** Runs Aplomb on a machine, requires it to succeed, and returns its output. */
-    public String tell(LabMachine machine, String... words) throws IOException {
-        Outcome outcome = ask(machine, words);
+    public String runOrFail(LabMachine machine, String... arguments) throws IOException {
+        ProgramResult outcome = run(machine, arguments);
         assertThat(outcome.exitCode())
-                .as("%s: %s: %s", machine.name(), String.join(" ", words), outcome.output())
+                .as("%s: %s: %s", machine.name(), String.join(" ", arguments), outcome.output())
                 .isZero();
         return outcome.output();
     }
@@ -178,7 +178,7 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     /** Returns a machine's addresses as arguments for {@code cluster setup}. */
-    static List<String> addressWords(LabMachine machine) {
+    static List<String> addressArguments(LabMachine machine) {
         return machine.networks().stream().map(each -> "addr=" + machine.address(each)).toList();
     }
 
@@ -194,7 +194,7 @@ public final class ClusterLab implements AutoCloseable {
 
     /** Drops the frames from one machine to another on all networks. The reverse direction is unaffected. */
     public void loseFrames(LabMachine from, LabMachine to) throws IOException {
-        lab.loseFrames(from, to);
+        lab.dropFrames(from, to);
     }
 
     /** Reconnects all machines and stops dropping frames. */
@@ -203,19 +203,19 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     /** Waits for a condition. Shows all logs on timeout. */
-    public void await(String wanted, Probe probe) throws Exception {
-        Patience.await(wanted, probe, this::logs);
+    public void await(String description, Probe probe) throws Exception {
+        Polling.await(description, probe, this::logs);
     }
 
     /** Returns the first errors and the tails of all logs, for diagnosing a failure. */
     public String logs() {
         StringBuilder errors = new StringBuilder();
         StringBuilder all = new StringBuilder();
-        try (Stream<Path> files = Files.walk(folder, 2)) {
+        try (Stream<Path> files = Files.walk(directory, 2)) {
             for (Path file : (Iterable<Path>) files.sorted()::iterator) {
                 if (file.toString().endsWith(".log")) {
                     String text = Files.readString(file);
-                    Path name = folder.relativize(file);
+                    Path name = directory.relativize(file);
                     text.lines()
                             .filter(line -> line.contains(" ERROR "))
                             .limit(LOG_ERRORS)

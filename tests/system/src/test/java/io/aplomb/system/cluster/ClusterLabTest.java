@@ -3,7 +3,7 @@ package io.aplomb.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
@@ -16,11 +16,11 @@ class ClusterLabTest {
     private static final String AGENT = "/usr/lib/ocf/resource.d/aplomb/Marker";
     private static final String ADDRESS = "192.168.1.100";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private ClusterLab lab() throws Exception {
         return ClusterLab.boot(
-                folder,
+                directory,
                 Path.of("/bin/true"),
                 List.of("n1", "n2"),
                 List.of("192.168.1.", "192.168.2."));
@@ -31,7 +31,7 @@ class ClusterLabTest {
         try (ClusterLab lab = lab()) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
-            assertThat(n1.must("hostname").strip()).isEqualTo("n1");
+            assertThat(n1.runChecked("hostname").strip()).isEqualTo("n1");
             assertThat(reaches(n1, "n2")).isTrue();
             assertThat(reaches(n1, n2.address(1))).isTrue();
 
@@ -63,15 +63,15 @@ class ClusterLabTest {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             assertThat(reaches(n1, "n2")).isTrue();
-            Path heard = n2.folder().resolve("heard");
-            n2.start("socat", "-u", "UDP4-RECV:9", "CREATE:" + heard);
+            Path received = n2.directory().resolve("heard");
+            n2.start("socat", "-u", "UDP4-RECV:9", "CREATE:" + received);
             lab.loseFrames(n2, n1);
             assertThat(reaches(n1, "n2")).isFalse();
             lab.await(
                     "n2 hears n1",
                     () -> {
-                        n1.must("sh", "-c", "echo word | socat -u - UDP4-SENDTO:n2:9");
-                        return n2.run("cat", heard.toString()).output().contains("word");
+                        n1.runChecked("sh", "-c", "echo word | socat -u - UDP4-SENDTO:n2:9");
+                        return n2.run("cat", received.toString()).output().contains("word");
                     });
             lab.heal();
             lab.await("nothing is lost any more", () -> reaches(n1, "n2"));
@@ -81,14 +81,14 @@ class ClusterLabTest {
     @Test
     void markerActiveTwice_isSeen() throws Exception {
         try (ClusterLab lab = lab()) {
-            MarkerLog log = new MarkerLog(folder.resolve("markers"));
+            MarkerLog log = new MarkerLog(directory.resolve("markers"));
             marker(lab.machine("n1"), log, "start");
             lab.await("n1 is active", () -> log.activeSince(0, "m").isPresent());
             marker(lab.machine("n1"), log, "stop");
-            int moment = log.length();
+            int logPosition = log.length();
             marker(lab.machine("n2"), log, "start");
-            lab.await("n2 is active", () -> log.activeSince(moment, "m").isPresent());
-            assertThat(log.activeSince(moment, "m")).contains("n2");
+            lab.await("n2 is active", () -> log.activeSince(logPosition, "m").isPresent());
+            assertThat(log.activeSince(logPosition, "m")).contains("n2");
             assertThat(log.violations("m")).isEmpty();
 
             marker(lab.machine("n1"), log, "start");
@@ -98,7 +98,7 @@ class ClusterLabTest {
 
     private static void marker(LabMachine machine, MarkerLog log, String operation)
             throws Exception {
-        machine.must(
+        machine.runChecked(
                 "env",
                 "OCF_ROOT=/usr/lib/ocf",
                 "OCF_RESOURCE_INSTANCE=m",
@@ -110,24 +110,24 @@ class ClusterLabTest {
     @Test
     void addressOnTwoMachines_isSeen() throws Exception {
         try (ClusterLab lab = lab();
-                AddressWitness witness = AddressWitness.watch(lab, ADDRESS);
+                AddressObserver observer = AddressObserver.watch(lab, ADDRESS);
                 ClientLoad load = ClientLoad.start(lab, ADDRESS)) {
             LabMachine n1 = lab.machine("n1");
-            n1.must("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
-            lab.await("clients are answered", () -> load.answers() > 20);
-            n1.must("ip", "address", "del", ADDRESS + "/24", "dev", "eth0");
-            long before = load.answers();
+            n1.runChecked("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
+            lab.await("clients are answered", () -> load.responses() > 20);
+            n1.runChecked("ip", "address", "del", ADDRESS + "/24", "dev", "eth0");
+            long before = load.responses();
             LabMachine n2 = lab.machine("n2");
-            n2.must("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
+            n2.runChecked("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
             // As an agent's gratuitous ARP would, update the client's view of who holds the
             // address.
-            n2.must("sh", "-c", "echo | socat - UDP4-SENDTO:192.168.1.200:9,bind=" + ADDRESS);
-            lab.await("clients are answered again", () -> load.answers() > before + 20);
-            assertThat(witness.violations()).isEmpty();
+            n2.runChecked("sh", "-c", "echo | socat - UDP4-SENDTO:192.168.1.200:9,bind=" + ADDRESS);
+            lab.await("clients are answered again", () -> load.responses() > before + 20);
+            assertThat(observer.violations()).isEmpty();
             assertThat(load.longestGap()).isPositive();
 
-            n1.must("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
-            lab.await("two have it", () -> !witness.violations().isEmpty());
+            n1.runChecked("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
+            lab.await("two have it", () -> !observer.violations().isEmpty());
         }
     }
 
@@ -141,11 +141,11 @@ class ClusterLabTest {
             assertThat(fence(n1, "status").exitCode()).isEqualTo(2);
             assertThat(fence(n1, "on").exitCode()).isZero();
             lab.await("it has booted", () -> reaches(n1, "n2"));
-            assertThat(lab.powerOrders()).containsExactly("off n2", "on n2");
+            assertThat(lab.powerCommands()).containsExactly("off n2", "on n2");
         }
     }
 
-    private static Outcome fence(LabMachine from, String action) throws Exception {
+    private static ProgramResult fence(LabMachine from, String action) throws Exception {
         String options = "action=%s\nip=192.168.1.200\nplug=n2\n".formatted(action);
         return from.run("sh", "-c", "printf '" + options + "' | fence_lab");
     }
@@ -154,7 +154,7 @@ class ClusterLabTest {
     void clock_jumpsOnOneMachineAlone() throws Exception {
         try (ClusterLab lab = lab()) {
             LabMachine n1 = lab.machine("n1");
-            MachineClock clock = MachineClock.give(n1);
+            MachineClock clock = MachineClock.install(n1);
             assertThat(secondsAhead(lab)).isBetween(-60L, 60L);
             clock.jump(86_400);
             assertThat(secondsAhead(lab)).isBetween(86_340L, 86_460L);
@@ -165,21 +165,21 @@ class ClusterLabTest {
 
     /** Returns how far the first machine's clock is ahead of the second's. */
     private static long secondsAhead(ClusterLab lab) throws Exception {
-        long first = Long.parseLong(lab.machine("n1").must("date", "+%s").strip());
-        return first - Long.parseLong(lab.machine("n2").must("date", "+%s").strip());
+        long first = Long.parseLong(lab.machine("n1").runChecked("date", "+%s").strip());
+        return first - Long.parseLong(lab.machine("n2").runChecked("date", "+%s").strip());
     }
 
     @Test
-    void frozenMachine_goesOnWhereItWas() throws Exception {
+    void frozenMachine_resumesWhereItStopped() throws Exception {
         try (ClusterLab lab = lab()) {
             LabMachine n1 = lab.machine("n1");
-            MarkerLog log = new MarkerLog(folder.resolve("markers"));
+            MarkerLog log = new MarkerLog(directory.resolve("markers"));
             marker(n1, log, "start");
             lab.await("n1 is active", () -> log.activeSince(0, "m").isPresent());
             n1.signalAll(Signal.STOP);
-            int moment = log.length();
+            int logPosition = log.length();
             n1.signalAll(Signal.CONT);
-            lab.await("n1 goes on", () -> log.activeSince(moment, "m").isPresent());
+            lab.await("n1 goes on", () -> log.activeSince(logPosition, "m").isPresent());
             assertThat(log.violations("m")).isEmpty();
         }
     }

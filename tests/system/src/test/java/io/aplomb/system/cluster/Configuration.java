@@ -1,6 +1,6 @@
 package io.aplomb.system.cluster;
 
-import io.aplomb.testkit.History.Operation;
+import io.aplomb.testkit.LinearizabilityChecker.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +49,8 @@ record Configuration(long epoch, List<String> values) {
 
     /** Parses the line stored in a history. */
     private static Configuration parse(String line) {
-        String[] words = line.split(" ", -1);
-        return new Configuration(Long.parseLong(words[0]), List.of(words).subList(1, words.length));
+        String[] tokens = line.split(" ", -1);
+        return new Configuration(Long.parseLong(tokens[0]), List.of(tokens).subList(1, tokens.length));
     }
 
     @Override

@@ -1,16 +1,16 @@
 package io.aplomb.system.cluster;
 
-import io.aplomb.host.rpc.AdminClient.NobodyThereException;
+import io.aplomb.host.rpc.AdminClient.NotListeningException;
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.cluster.AdminSocket.Said;
+import io.aplomb.system.cluster.AdminSocket.Result;
 import io.aplomb.system.cluster.Configuration.PropertySet;
 import io.aplomb.system.cluster.Configuration.Written;
-import io.aplomb.testkit.History;
-import io.aplomb.testkit.History.Operation;
-import io.aplomb.testkit.History.Operation.CompareAndSet;
-import io.aplomb.testkit.History.Operation.PerhapsCompareAndSet;
-import io.aplomb.testkit.History.Operation.Read;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.LinearizabilityChecker;
+import io.aplomb.testkit.LinearizabilityChecker.Operation;
+import io.aplomb.testkit.LinearizabilityChecker.Operation.CompareAndSet;
+import io.aplomb.testkit.LinearizabilityChecker.Operation.UnknownCompareAndSet;
+import io.aplomb.testkit.LinearizabilityChecker.Operation.Read;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Client that continuously reads and changes the configuration on one machine, and records the results in a {@link History}. Every value it writes is unique. */
+/** Client that continuously reads and changes the configuration on one machine, and records the results in a {@link LinearizabilityChecker}. Every value it writes is unique. */
 public final class ConfigurationClient implements AutoCloseable {
     /** The only register, since the configuration changes as a whole. */
     private static final String REGISTER = "configuration";
@@ -28,7 +28,7 @@ public final class ConfigurationClient implements AutoCloseable {
     private static final int PAUSE_MS = 40;
 
     /** Error messages of commands that certainly had no effect. */
-    private static final List<String> NOT_DONE =
+    private static final List<String> NO_EFFECT_MESSAGES =
             List.of(
                     "cluster is not currently running on this node",
                     "the configuration keeps being changed concurrently");
@@ -39,18 +39,18 @@ public final class ConfigurationClient implements AutoCloseable {
     private final LabMachine machine;
     private final String name;
     private final AdminSocket socket;
-    private final History history;
+    private final LinearizabilityChecker history;
     private final Random random;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private final AtomicInteger readings = new AtomicInteger();
-    private final AtomicInteger settings = new AtomicInteger();
-    private final AtomicInteger writings = new AtomicInteger();
-    private final AtomicInteger comparisons = new AtomicInteger();
+    private final AtomicInteger reads = new AtomicInteger();
+    private final AtomicInteger propertySets = new AtomicInteger();
+    private final AtomicInteger writes = new AtomicInteger();
+    private final AtomicInteger compareAndSets = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
     private volatile boolean stopped;
     private int written;
 
-    private ConfigurationClient(LabMachine machine, int number, History history) {
+    private ConfigurationClient(LabMachine machine, int number, LinearizabilityChecker history) {
         this.machine = machine;
         this.name = "c" + number;
         this.socket = AdminSocket.of(machine);
@@ -59,7 +59,7 @@ public final class ConfigurationClient implements AutoCloseable {
     }
 
     /** Starts the client. */
-    static ConfigurationClient start(LabMachine machine, int number, History history) {
+    static ConfigurationClient start(LabMachine machine, int number, LinearizabilityChecker history) {
         ConfigurationClient client = new ConfigurationClient(machine, number, history);
         Thread _ = Thread.ofPlatform().name(client.name).start(client::run);
         return client;
@@ -70,27 +70,27 @@ public final class ConfigurationClient implements AutoCloseable {
     }
 
     /** Returns the number of successful reads. */
-    int readings() {
-        return readings.get();
+    int reads() {
+        return reads.get();
     }
 
     /** Returns the number of accepted single-property changes. */
-    int settings() {
-        return settings.get();
+    int propertySets() {
+        return propertySets.get();
     }
 
     /** Returns the number of accepted unconditional writes. */
-    int writings() {
-        return writings.get();
+    int writes() {
+        return writes.get();
     }
 
     /** Returns the number of accepted compare-and-set writes. */
-    int comparisons() {
-        return comparisons.get();
+    int compareAndSets() {
+        return compareAndSets.get();
     }
 
     int changes() {
-        return settings() + writings() + comparisons();
+        return propertySets() + writes() + compareAndSets();
     }
 
     /** Returns the number of times the daemon reported that the cluster was unavailable. */
@@ -106,11 +106,11 @@ public final class ConfigurationClient implements AutoCloseable {
                 } catch (IOException died) {
                     // already recorded in the history where relevant
                 }
-                Patience.pause(PAUSE_MS);
+                Polling.pause(PAUSE_MS);
             }
             end.complete(null);
-        } catch (InterruptedException | RuntimeException | AssertionError fault) {
-            end.completeExceptionally(fault);
+        } catch (InterruptedException | RuntimeException | AssertionError error) {
+            end.completeExceptionally(error);
         }
     }
 
@@ -132,22 +132,22 @@ public final class ConfigurationClient implements AutoCloseable {
 
     /** Reads the whole CIB and records it. Returns empty if the node could not confirm that it is current. */
     private Optional<String> read() throws IOException {
-        long called = history.moment();
-        Said said = socket.ask("pcs", "cluster", "cib");
-        if (!said.succeeded() || !said.errors().isEmpty()) {
+        long called = history.now();
+        Result result = socket.ask("pcs", "cluster", "cib");
+        if (!result.succeeded() || !result.errors().isEmpty()) {
             failures.incrementAndGet();
             return Optional.empty();
         }
-        Read answer = new Read(Configuration.in(said.output()).toString());
+        Read answer = new Read(Configuration.in(result.output()).toString());
         history.answered(name, REGISTER, called, answer);
-        readings.incrementAndGet();
-        return Optional.of(said.output());
+        reads.incrementAndGet();
+        return Optional.of(result.output());
     }
 
     private void set(int property) throws IOException {
         PropertySet set = new PropertySet(property, value());
-        String words = Configuration.PROPERTIES.get(property) + "=" + set.value();
-        change(settings, set, "", "pcs", "property", "set", words, "--force");
+        String arguments = Configuration.PROPERTIES.get(property) + "=" + set.value();
+        change(propertySets, set, "", "pcs", "property", "set", arguments, "--force");
     }
 
     private void write(int property) throws IOException {
@@ -155,7 +155,7 @@ public final class ConfigurationClient implements AutoCloseable {
         if (base.isPresent()) {
             String cib = Configuration.edited(base.get(), property, value());
             Written all = new Written(Configuration.in(cib).values());
-            change(writings, all, cib, "pcs", "cluster", "cib-push", "cib.xml", "--config");
+            change(writes, all, cib, "pcs", "cluster", "cib-push", "cib.xml", "--config");
         }
     }
 
@@ -167,57 +167,57 @@ public final class ConfigurationClient implements AutoCloseable {
         Configuration expected = Configuration.in(base.get());
         String cib = Configuration.edited(base.get(), property, value());
         Configuration next = expected.next(Configuration.in(cib).values());
-        long called = history.moment();
-        PerhapsCompareAndSet perhaps =
-                new PerhapsCompareAndSet(expected.toString(), next.toString());
-        Said said =
-                ask(
+        long called = history.now();
+        UnknownCompareAndSet uncertain =
+                new UnknownCompareAndSet(expected.toString(), next.toString());
+        Result result =
+                submit(
                         called,
-                        perhaps,
+                        uncertain,
                         Configuration.withoutStatus(cib),
                         "pcs",
                         "cluster",
                         "cib-push",
                         "cib.xml");
-        if (said.succeeded() || said.errors().contains(OLDER)) {
+        if (result.succeeded() || result.errors().contains(OLDER)) {
             CompareAndSet known =
-                    new CompareAndSet(perhaps.expected(), perhaps.next(), said.succeeded());
+                    new CompareAndSet(uncertain.expected(), uncertain.next(), result.succeeded());
             history.answered(name, REGISTER, called, known);
-            comparisons.addAndGet(said.succeeded() ? 1 : 0);
+            compareAndSets.addAndGet(result.succeeded() ? 1 : 0);
         } else {
-            failed(called, said, perhaps);
+            failed(called, result, uncertain);
         }
     }
 
-    private void change(AtomicInteger count, Operation change, String input, String... words)
+    private void change(AtomicInteger count, Operation change, String input, String... arguments)
             throws IOException {
-        long called = history.moment();
-        Said said = ask(called, change, input, words);
-        if (said.succeeded()) {
+        long called = history.now();
+        Result result = submit(called, change, input, arguments);
+        if (result.succeeded()) {
             history.answered(name, REGISTER, called, change);
             count.incrementAndGet();
         } else {
-            failed(called, said, change);
+            failed(called, result, change);
         }
     }
 
     /** Requests a change. If the daemon dies meanwhile, records the outcome as unknown. */
-    private Said ask(long called, Operation perhaps, String input, String... words)
+    private Result submit(long called, Operation uncertain, String input, String... arguments)
             throws IOException {
         try {
-            return socket.askWithInput(input, words);
-        } catch (NobodyThereException dead) {
+            return socket.runWithInput(input, arguments);
+        } catch (NotListeningException dead) {
             throw dead;
         } catch (IOException died) {
-            history.unknown(name, REGISTER, called, perhaps);
+            history.unknown(name, REGISTER, called, uncertain);
             throw died;
         }
     }
 
-    private void failed(long called, Said said, Operation perhaps) {
+    private void failed(long called, Result result, Operation uncertain) {
         failures.incrementAndGet();
-        if (NOT_DONE.stream().noneMatch(said.errors()::contains)) {
-            history.unknown(name, REGISTER, called, perhaps);
+        if (NO_EFFECT_MESSAGES.stream().noneMatch(result.errors()::contains)) {
+            history.unknown(name, REGISTER, called, uncertain);
         }
     }
 
@@ -230,6 +230,6 @@ public final class ConfigurationClient implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        end.orTimeout(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+        end.orTimeout(Polling.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

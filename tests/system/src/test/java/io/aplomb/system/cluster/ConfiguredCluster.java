@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
-import io.aplomb.system.cluster.AdminSocket.Said;
-import io.aplomb.testkit.History;
+import io.aplomb.system.cluster.AdminSocket.Result;
+import io.aplomb.testkit.LinearizabilityChecker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class ConfiguredCluster implements AutoCloseable {
 
     private final ClusterLab lab;
     private final String initial;
-    private final History history = new History();
+    private final LinearizabilityChecker history = new LinearizabilityChecker();
     private final List<ConfigurationClient> clients = new ArrayList<>();
 
     private ConfiguredCluster(ClusterLab lab) throws IOException {
@@ -40,10 +40,10 @@ public final class ConfiguredCluster implements AutoCloseable {
         for (LabMachine machine : lab.machines()) {
             LabProcess _ = lab.startDaemon(machine);
             setup.add(machine.name());
-            setup.addAll(ClusterLab.addressWords(machine));
+            setup.addAll(ClusterLab.addressArguments(machine));
         }
         for (LabMachine machine : lab.machines()) {
-            lab.await("daemon of " + machine.name(), () -> answers(machine));
+            lab.await("daemon of " + machine.name(), () -> responds(machine));
         }
         LabMachine first = lab.machines().getFirst();
         must(first, setup.toArray(String[]::new));
@@ -57,9 +57,9 @@ public final class ConfiguredCluster implements AutoCloseable {
         return new ConfiguredCluster(lab);
     }
 
-    private static boolean answers(LabMachine machine) {
+    private static boolean responds(LabMachine machine) {
         try {
-            Said _ = AdminSocket.of(machine).ask("pcs", "cluster", "status");
+            Result _ = AdminSocket.of(machine).ask("pcs", "cluster", "status");
             return true;
         } catch (IOException notYet) {
             return false;
@@ -70,12 +70,12 @@ public final class ConfiguredCluster implements AutoCloseable {
         return AdminSocket.of(machine).ask("pcs", "property", "set", property).succeeded();
     }
 
-    private static String must(LabMachine machine, String... words) throws IOException {
-        Said said = AdminSocket.of(machine).ask(words);
-        assertThat(said.exitCode())
-                .as("%s: %s: %s", machine.name(), String.join(" ", words), said.errors())
+    private static String must(LabMachine machine, String... arguments) throws IOException {
+        Result result = AdminSocket.of(machine).ask(arguments);
+        assertThat(result.exitCode())
+                .as("%s: %s: %s", machine.name(), String.join(" ", arguments), result.errors())
                 .isZero();
-        return said.output();
+        return result.output();
     }
 
     private static String read(LabMachine machine) throws IOException {
@@ -110,9 +110,9 @@ public final class ConfiguredCluster implements AutoCloseable {
     }
 
     /** Waits for one more successful read on each machine. */
-    public void awaitReadings() throws Exception {
+    public void awaitReads() throws Exception {
         for (LabMachine machine : lab.machines()) {
-            awaitMore("readings", ConfigurationClient::readings, List.of(machine), 1);
+            awaitMore("readings", ConfigurationClient::reads, List.of(machine), 1);
         }
     }
 
@@ -122,11 +122,11 @@ public final class ConfiguredCluster implements AutoCloseable {
     }
 
     private void awaitMore(
-            String what, ToIntFunction<ConfigurationClient> count, List<LabMachine> at, int more)
+            String description, ToIntFunction<ConfigurationClient> count, List<LabMachine> at, int more)
             throws Exception {
         int before = sum(count, at);
         List<String> names = at.stream().map(LabMachine::name).toList();
-        lab.await(what + " at " + names, () -> sum(count, at) >= before + more);
+        lab.await(description + " at " + names, () -> sum(count, at) >= before + more);
     }
 
     private int sum(ToIntFunction<ConfigurationClient> count, List<LabMachine> at) {
@@ -140,19 +140,19 @@ public final class ConfiguredCluster implements AutoCloseable {
     public void assertLinearizable() throws Exception {
         close();
         for (LabMachine machine : lab.machines()) {
-            long called = history.moment();
+            long called = history.now();
             String last = read(machine);
-            history.answered("end", "configuration", called, new History.Operation.Read(last));
+            history.answered("end", "configuration", called, new LinearizabilityChecker.Operation.Read(last));
         }
         System.out.printf(
                 "%d operations, %d with unknown outcome%n", history.size(), history.unknowns());
-        assertThat(history.fault(initial)).isEmpty();
+        assertThat(history.violation(initial)).isEmpty();
         // The check is meaningful only if operations of each kind were accepted.
         List<LabMachine> all = lab.machines();
-        assertThat(sum(ConfigurationClient::readings, all)).isGreaterThan(20);
-        assertThat(sum(ConfigurationClient::settings, all)).isGreaterThan(5);
-        assertThat(sum(ConfigurationClient::writings, all)).isGreaterThan(5);
-        assertThat(sum(ConfigurationClient::comparisons, all)).isGreaterThan(5);
+        assertThat(sum(ConfigurationClient::reads, all)).isGreaterThan(20);
+        assertThat(sum(ConfigurationClient::propertySets, all)).isGreaterThan(5);
+        assertThat(sum(ConfigurationClient::writes, all)).isGreaterThan(5);
+        assertThat(sum(ConfigurationClient::compareAndSets, all)).isGreaterThan(5);
         for (LabMachine machine : all) {
             assertThat(versions(machine)).isEqualTo(versions(all.getFirst()));
         }

@@ -57,8 +57,8 @@ public final class HookReceiver implements AutoCloseable {
 
     private static String line(InputStream in) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int octet = in.read(); octet >= 0 && octet != '\n'; octet = in.read()) {
-            line.write(octet);
+        for (int nextByte = in.read(); nextByte >= 0 && nextByte != '\n'; nextByte = in.read()) {
+            line.write(nextByte);
         }
         return line.toString(US_ASCII).strip();
     }

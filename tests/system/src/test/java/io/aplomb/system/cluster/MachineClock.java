@@ -11,19 +11,19 @@ import java.nio.file.StandardCopyOption;
 public final class MachineClock {
     private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
 
-    private final Path folder;
+    private final Path directory;
 
-    private MachineClock(Path folder) {
-        this.folder = folder;
+    private MachineClock(Path directory) {
+        this.directory = directory;
     }
 
     /** Returns the clock installed on a machine. */
     public static MachineClock of(LabMachine machine) {
-        return new MachineClock(machine.folder());
+        return new MachineClock(machine.directory());
     }
 
     /** Installs a clock for all programs started on a machine from now on. */
-    public static MachineClock give(LabMachine machine) throws IOException {
+    public static MachineClock install(LabMachine machine) throws IOException {
         var _ = RequiredTool.path("faketime");
         MachineClock clock = of(machine);
         clock.jump(0);
@@ -38,12 +38,12 @@ public final class MachineClock {
 
     /** Offsets the clock by this many seconds. Programs see the change within a second. */
     public void jump(long seconds) throws IOException {
-        Path next = folder.resolve("clock.next");
+        Path next = directory.resolve("clock.next");
         var _ = Files.writeString(next, "%+ds\n".formatted(seconds));
         var _ = Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path file() {
-        return folder.resolve("clock");
+        return directory.resolve("clock");
     }
 }

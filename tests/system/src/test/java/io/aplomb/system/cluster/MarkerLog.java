@@ -25,21 +25,21 @@ public final class MarkerLog {
 
     /** One line: the time in seconds since the host booted, the machine, the resource, the event and the activation id. */
     private record Line(
-            double secondsS, String machine, String resource, String word, String life) {
+            double secondsS, String machine, String resource, String event, String activation) {
         static Optional<Line> of(String text) {
             String[] parts = text.split(" ");
             // A machine may lose power in the middle of a line.
             if (parts.length < 4) {
                 return Optional.empty();
             }
-            String life = parts.length > 4 ? parts[4] : "";
+            String activation = parts.length > 4 ? parts[4] : "";
             return Optional.of(
-                    new Line(Double.parseDouble(parts[0]), parts[1], parts[2], parts[3], life));
+                    new Line(Double.parseDouble(parts[0]), parts[1], parts[2], parts[3], activation));
         }
     }
 
     /** One activation of a resource, with the numbers of its first and last lines. */
-    private record Life(String name, int first, int last, double firstS, double lastS) {}
+    private record Activation(String name, int first, int last, double firstS, double lastS) {}
 
     private List<Line> lines() throws IOException {
         if (!Files.exists(file)) {
@@ -48,30 +48,30 @@ public final class MarkerLog {
         return Files.readAllLines(file).stream().map(Line::of).flatMap(Optional::stream).toList();
     }
 
-    private List<Life> lives(String resource) throws IOException {
-        Map<String, Life> lives = new LinkedHashMap<>();
+    private List<Activation> activations(String resource) throws IOException {
+        Map<String, Activation> activations = new LinkedHashMap<>();
         int number = 0;
         for (Line line : lines()) {
             number++;
-            if (line.resource().equals(resource) && line.word().equals("active")) {
-                Life before = lives.get(line.life());
+            if (line.resource().equals(resource) && line.event().equals("active")) {
+                Activation before = activations.get(line.activation());
                 int first = before == null ? number : before.first();
                 double firstS = before == null ? line.secondsS() : before.firstS();
-                lives.put(
-                        line.life(), new Life(line.life(), first, number, firstS, line.secondsS()));
+                activations.put(
+                        line.activation(), new Activation(line.activation(), first, number, firstS, line.secondsS()));
             }
         }
-        return List.copyOf(lives.values());
+        return List.copyOf(activations.values());
     }
 
     /** Returns the overlapping activations of a resource; empty if it was never active twice. */
     public List<String> violations(String resource) throws IOException {
         List<String> found = new ArrayList<>();
-        List<Life> lives = lives(resource);
-        for (int i = 0; i < lives.size(); i++) {
-            for (int k = i + 1; k < lives.size(); k++) {
-                if (lives.get(k).first() < lives.get(i).last()) {
-                    found.add("%s: %s and %s".formatted(resource, lives.get(i), lives.get(k)));
+        List<Activation> activations = activations(resource);
+        for (int i = 0; i < activations.size(); i++) {
+            for (int k = i + 1; k < activations.size(); k++) {
+                if (activations.get(k).first() < activations.get(i).last()) {
+                    found.add("%s: %s and %s".formatted(resource, activations.get(i), activations.get(k)));
                 }
             }
         }
@@ -80,10 +80,10 @@ public final class MarkerLog {
 
     /** Returns the longest time between two activations of a resource, in seconds. */
     public double longestGapS(String resource) throws IOException {
-        List<Life> lives = lives(resource);
+        List<Activation> activations = activations(resource);
         double longest = 0;
-        for (int i = 1; i < lives.size(); i++) {
-            longest = Math.max(longest, lives.get(i).firstS() - lives.get(i - 1).lastS());
+        for (int i = 1; i < activations.size(); i++) {
+            longest = Math.max(longest, activations.get(i).firstS() - activations.get(i - 1).lastS());
         }
         return longest;
     }
@@ -94,10 +94,10 @@ public final class MarkerLog {
     }
 
     /** Returns the machine that last reported the resource active since a log position, if any. */
-    public Optional<String> activeSince(int moment, String resource) throws IOException {
+    public Optional<String> activeSince(int position, String resource) throws IOException {
         List<Line> all = lines();
-        for (Line line : all.subList(Math.min(moment, all.size()), all.size()).reversed()) {
-            if (line.resource().equals(resource) && line.word().equals("active")) {
+        for (Line line : all.subList(Math.min(position, all.size()), all.size()).reversed()) {
+            if (line.resource().equals(resource) && line.event().equals("active")) {
                 return Optional.of(line.machine());
             }
         }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class PowerSwitch implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final ClusterLab lab;
-    private final List<String> orders = new CopyOnWriteArrayList<>();
+    private final List<String> commands = new CopyOnWriteArrayList<>();
 
     private PowerSwitch(ServerSocketChannel listener, ClusterLab lab) {
         this.listener = listener;
@@ -44,30 +44,30 @@ final class PowerSwitch implements AutoCloseable {
         var lines = new BufferedReader(new InputStreamReader(client.getInputStream(), US_ASCII));
         String line = lines.readLine();
         if (line != null) {
-            String answer = answer(line.strip());
-            client.getOutputStream().write((answer + "\n").getBytes(US_ASCII));
+            String response = respond(line.strip());
+            client.getOutputStream().write((response + "\n").getBytes(US_ASCII));
         }
     }
 
-    private String answer(String order) throws IOException {
-        String action = order.contains(" ") ? order.substring(0, order.indexOf(' ')) : order;
+    private String respond(String command) throws IOException {
+        String action = command.contains(" ") ? command.substring(0, command.indexOf(' ')) : command;
         if (action.equals("list")) {
             return lab.machines().stream().map(LabMachine::name).collect(Collectors.joining(","));
         }
-        String name = order.substring(action.length()).strip();
+        String name = command.substring(action.length()).strip();
         for (LabMachine machine : lab.machines()) {
             if (machine.name().equals(name)) {
-                return done(action, machine);
+                return execute(action, machine);
             }
         }
         return "no machine " + name;
     }
 
-    private String done(String action, LabMachine machine) throws IOException {
+    private String execute(String action, LabMachine machine) throws IOException {
         if (action.equals("status")) {
             return machine.isOn() ? "on" : "off";
         }
-        orders.add(action + " " + machine.name());
+        commands.add(action + " " + machine.name());
         if (!action.equals("on") && machine.isOn()) {
             machine.powerOff();
         }
@@ -78,8 +78,8 @@ final class PowerSwitch implements AutoCloseable {
     }
 
     /** Returns the executed commands, such as {@code off n2}. */
-    List<String> orders() {
-        return List.copyOf(orders);
+    List<String> commands() {
+        return List.copyOf(commands);
     }
 
     @Override

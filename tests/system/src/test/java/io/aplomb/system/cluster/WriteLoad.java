@@ -1,8 +1,8 @@
 package io.aplomb.system.cluster;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.Outcome;
-import io.aplomb.testkit.Patience;
+import io.aplomb.lab.machine.ProgramResult;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class WriteLoad implements AutoCloseable {
                 if (machine.isOn()) {
                     write(machine, number);
                 }
-                Patience.pause(PAUSE_MS);
+                Polling.pause(PAUSE_MS);
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -50,8 +50,8 @@ public final class WriteLoad implements AutoCloseable {
     private void write(LabMachine machine, int number) {
         String target = lab.machines().getFirst().name();
         try {
-            Outcome outcome =
-                    lab.ask(machine, "node", "attribute", target, PREFIX + number + "=yes");
+            ProgramResult outcome =
+                    lab.run(machine, "node", "attribute", target, PREFIX + number + "=yes");
             if (outcome.exitCode() == 0) {
                 synchronized (this) {
                     accepted.add(number);
@@ -77,6 +77,6 @@ public final class WriteLoad implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
-        Patience.join(thread);
+        Polling.join(thread);
     }
 }

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLContext;
 /** Minimal HTTP client that sends one request per connection, from the calling thread's network namespace. */
 public final class Browser {
 
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final SSLContext tls;
 
@@ -35,8 +35,8 @@ public final class Browser {
         boolean secure = target.getScheme().equals("https");
         int port = target.getPort() > 0 ? target.getPort() : secure ? 443 : 80;
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(target.getHost(), port), PATIENCE_MS);
-            plain.setSoTimeout(PATIENCE_MS);
+            plain.connect(new InetSocketAddress(target.getHost(), port), TIMEOUT_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
             Socket socket =
                     secure
                             ? tls.getSocketFactory()
@@ -51,14 +51,14 @@ public final class Browser {
         }
     }
 
-    private static Page page(String answer) {
-        int end = answer.indexOf("\r\n\r\n");
-        if (!answer.startsWith("HTTP/1.") || end < 0) {
-            throw new AssertionError("not an HTTP response: " + answer);
+    private static Page page(String response) {
+        int end = response.indexOf("\r\n\r\n");
+        if (!response.startsWith("HTTP/1.") || end < 0) {
+            throw new AssertionError("not an HTTP response: " + response);
         }
         return new Page(
-                Integer.parseInt(answer.substring(9, 12)),
-                answer.substring(0, end + 2),
-                answer.substring(end + 4));
+                Integer.parseInt(response.substring(9, 12)),
+                response.substring(0, end + 2),
+                response.substring(end + 4));
     }
 }

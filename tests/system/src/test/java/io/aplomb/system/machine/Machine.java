@@ -1,9 +1,9 @@
 package io.aplomb.system.machine;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.net.Cables;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,22 +22,22 @@ public final class Machine implements Closeable {
         this.machine = machine;
     }
 
-    /** Starts a machine. @param folder the test's directory; the files in its {@code etc} appear in the machine's {@code /etc} @param addresses the machine's IPv4 addresses */
-    public static Machine start(Path folder, Collection<String> addresses) throws IOException {
-        RequiredRights.root();
+    /** Starts a machine. @param directory the test's directory; the files in its {@code etc} appear in the machine's {@code /etc} @param addresses the machine's IPv4 addresses */
+    public static Machine start(Path directory, Collection<String> addresses) throws IOException {
+        RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
             var _ = RequiredTool.path(tool);
         }
-        Cables none = Cables.lay(0);
+        Cables none = Cables.create(0);
         LabMachine machine =
                 new LabMachine(
-                        "machine", 1, folder.resolve("machine"), List.of(folder), none, List.of());
+                        "machine", 1, directory.resolve("machine"), List.of(directory), none, List.of());
         machine.boot();
         Machine started = new Machine(none, machine);
         for (String address : addresses) {
-            String _ = machine.must("ip", "address", "add", address + "/32", "dev", "lo");
+            String _ = machine.runChecked("ip", "address", "add", address + "/32", "dev", "lo");
         }
-        String _ = machine.must("mkdir", "-p", "/run/haproxy", "/var/lib/haproxy");
+        String _ = machine.runChecked("mkdir", "-p", "/run/haproxy", "/var/lib/haproxy");
         return started;
     }
 
@@ -51,7 +51,7 @@ public final class Machine implements Closeable {
     }
 
     /** Runs a program until it exits. Its child processes keep running in the machine. */
-    public Outcome run(List<String> program) throws IOException {
+    public ProgramResult run(List<String> program) throws IOException {
         return machine.run(program);
     }
 
@@ -67,7 +67,7 @@ public final class Machine implements Closeable {
 
     @Override
     public void close() throws IOException {
-        machine.end();
+        machine.terminate();
         none.close();
     }
 }

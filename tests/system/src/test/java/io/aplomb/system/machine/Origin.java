@@ -57,8 +57,8 @@ public final class Origin implements Closeable {
                 Socket socket = tls == null ? client : accepted(tls, client)) {
             for (String head = head(socket); !head.isEmpty(); head = head(socket)) {
                 byte[] body = (name + '\n' + head).getBytes(ISO_8859_1);
-                String answer = "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n";
-                socket.getOutputStream().write(answer.formatted(body.length).getBytes(ISO_8859_1));
+                String response = "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n";
+                socket.getOutputStream().write(response.formatted(body.length).getBytes(ISO_8859_1));
                 socket.getOutputStream().write(body);
                 if (head.toLowerCase(Locale.ROOT).contains("\r\nconnection: close\r\n")) {
                     return;
@@ -82,11 +82,11 @@ public final class Origin implements Closeable {
         InputStream in = socket.getInputStream();
         StringBuilder head = new StringBuilder();
         while (!head.toString().endsWith("\r\n\r\n") && head.length() < HEAD_LIMIT_BYTES) {
-            int octet = in.read();
-            if (octet < 0) {
+            int nextByte = in.read();
+            if (nextByte < 0) {
                 return "";
             }
-            head.append((char) octet);
+            head.append((char) nextByte);
         }
         return head.toString();
     }

@@ -16,7 +16,7 @@ public interface KeepalivedFiles {
     sealed interface Content {
 
         /** The complete content. */
-        record Octets(Bytes bytes) implements Content {}
+        record Data(Bytes bytes) implements Content {}
 
         /** The file is unreadable. @param reason text for an error message, such as {@code No such file or directory} */
         record Unreadable(String reason) implements Content {}

@@ -14,10 +14,10 @@ public sealed interface Checker {
     SourcePosition position();
 
     /** Returns a copy that counts as down until its first success. */
-    default Checker untilChecked() {
-        Timing waiting = timing().withAlpha();
+    default Checker initiallyDown() {
+        Timing alphaTiming = timing().withAlpha();
         return switch (this) {
-            case Tcp tcp -> new Tcp(tcp.target, waiting, tcp.position);
+            case Tcp tcp -> new Tcp(tcp.target, alphaTiming, tcp.position);
             case Http http ->
                     new Http(
                             http.target,
@@ -26,11 +26,11 @@ public sealed interface Checker {
                             http.version,
                             http.fastRecovery,
                             http.pages,
-                            waiting,
+                            alphaTiming,
                             http.position);
             case Misc misc ->
-                    new Misc(misc.script, misc.timeoutNs, misc.dynamic, waiting, misc.position);
-            case Dns dns -> new Dns(dns.target, dns.type, dns.name, waiting, dns.position);
+                    new Misc(misc.script, misc.timeoutNs, misc.dynamic, alphaTiming, misc.position);
+            case Dns dns -> new Dns(dns.target, dns.type, dns.name, alphaTiming, dns.position);
         };
     }
 

@@ -25,7 +25,7 @@ public record RealServer(
     }
 
     /** Returns a copy that counts as down until its checks have succeeded. */
-    RealServer untilChecked() {
+    RealServer initiallyDown() {
         return new RealServer(
                 address,
                 port,
@@ -37,7 +37,7 @@ public record RealServer(
                 notifyUp,
                 notifyDown,
                 mail,
-                checkers.stream().map(Checker::untilChecked).toList(),
+                checkers.stream().map(Checker::initiallyDown).toList(),
                 position);
     }
 }

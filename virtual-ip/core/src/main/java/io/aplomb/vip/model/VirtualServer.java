@@ -31,7 +31,7 @@ public record VirtualServer(
     }
 
     /** Returns a copy in which the matching real servers count as down until their checks have succeeded. */
-    public VirtualServer waitingFor(Predicate<RealServer> some) {
+    public VirtualServer withInitiallyDown(Predicate<RealServer> filter) {
         return new VirtualServer(
                 name,
                 services,
@@ -48,7 +48,7 @@ public record VirtualServer(
                 suspendWithoutAddress,
                 mail,
                 realServers.stream()
-                        .map(real -> some.test(real) ? real.untilChecked() : real)
+                        .map(real -> filter.test(real) ? real.initiallyDown() : real)
                         .toList(),
                 position);
     }

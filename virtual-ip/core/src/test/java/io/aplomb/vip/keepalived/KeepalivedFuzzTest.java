@@ -14,10 +14,10 @@ import java.util.List;
 class KeepalivedFuzzTest {
 
     /** File system in which every path has the same content, so that includes are recursive. */
-    private record OneFile(Bytes octets) implements KeepalivedFiles {
+    private record OneFile(Bytes bytes) implements KeepalivedFiles {
         @Override
         public Content read(String path) {
-            return new Content.Octets(octets);
+            return new Content.Data(bytes);
         }
 
         @Override

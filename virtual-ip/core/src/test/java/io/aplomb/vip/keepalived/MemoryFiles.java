@@ -12,7 +12,7 @@ public record MemoryFiles(Map<String, String> contents) implements KeepalivedFil
         String text = contents.get(path);
         return text == null
                 ? new Content.Unreadable("No such file or directory")
-                : new Content.Octets(Bytes.ofUtf8(text));
+                : new Content.Data(Bytes.ofUtf8(text));
     }
 
     @Override

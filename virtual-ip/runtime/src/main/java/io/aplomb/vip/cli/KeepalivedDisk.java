@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** File system access for the keepalived.conf parser. @param instead content that replaces that of a file, by file name */
-public record KeepalivedDisk(Map<String, byte[]> instead) implements KeepalivedFiles {
+/** File system access for the keepalived.conf parser. @param overrides content that replaces that of a file, by file name */
+public record KeepalivedDisk(Map<String, byte[]> overrides) implements KeepalivedFiles {
 
     /** Creates an instance without replacements. */
     public KeepalivedDisk() {
@@ -21,15 +21,15 @@ public record KeepalivedDisk(Map<String, byte[]> instead) implements KeepalivedF
 
     @Override
     public Content read(String path) {
-        byte[] given = instead.get(path);
-        if (given != null) {
-            return new Content.Octets(Bytes.of(given));
+        byte[] override = overrides.get(path);
+        if (override != null) {
+            return new Content.Data(Bytes.of(override));
         }
         try {
-            return new Content.Octets(Bytes.of(Files.readAllBytes(Path.of(path))));
+            return new Content.Data(Bytes.of(Files.readAllBytes(Path.of(path))));
         } catch (NoSuchFileException absent) {
             return new Content.Unreadable("No such file or directory");
-        } catch (AccessDeniedException refused) {
+        } catch (AccessDeniedException e) {
             return new Content.Unreadable("Permission denied");
         } catch (IOException failure) {
             return new Content.Unreadable(String.valueOf(failure.getMessage()));

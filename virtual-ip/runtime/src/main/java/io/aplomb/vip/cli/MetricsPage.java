@@ -30,7 +30,7 @@ final class MetricsPage implements Closeable {
     }
 
     /** Starts the server. */
-    static MetricsPage open(InetSocketAddress address, Reports reports) throws IOException {
+    static MetricsPage open(InetSocketAddress address, VrrpReports reports) throws IOException {
         // These limits disconnect slow and idle clients. The JDK reads them once, when its server
         // is first loaded.
         String limit = Integer.toString(LIMIT_S);
@@ -41,12 +41,12 @@ final class MetricsPage implements Closeable {
         HttpServer server = HttpServer.create(address, BACKLOG);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         server.setExecutor(threads);
-        server.createContext("/metrics", exchange -> answer(exchange, reports));
+        server.createContext("/metrics", exchange -> handle(exchange, reports));
         server.start();
         return new MetricsPage(server, threads);
     }
 
-    private static void answer(HttpExchange exchange, Reports reports) throws IOException {
+    private static void handle(HttpExchange exchange, VrrpReports reports) throws IOException {
         try (exchange) {
             if (!exchange.getRequestMethod().equals("GET")) {
                 exchange.sendResponseHeaders(METHOD_NOT_ALLOWED, NO_BODY);
@@ -55,7 +55,7 @@ final class MetricsPage implements Closeable {
             byte[] page;
             try {
                 page = reports.text("metrics").getBytes(StandardCharsets.UTF_8);
-            } catch (IOException ended) {
+            } catch (IOException e) {
                 exchange.sendResponseHeaders(UNAVAILABLE, NO_BODY);
                 return;
             }

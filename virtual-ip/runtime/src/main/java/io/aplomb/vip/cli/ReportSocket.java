@@ -25,25 +25,25 @@ final class ReportSocket implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
 
-    private static final int QUESTION_BYTES = 64;
+    private static final int REQUEST_BYTES = 64;
     private static final int BACKLOG = 16;
-    private static final long PATIENCE_S = 5;
+    private static final long TIMEOUT_S = 5;
 
     private final Path path;
     private final ServerSocketChannel listener;
-    private final Reports reports;
-    private final ScheduledExecutorService clock =
+    private final VrrpReports reports;
+    private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("report-clock").factory());
 
-    private ReportSocket(Path path, ServerSocketChannel listener, Reports reports) {
+    private ReportSocket(Path path, ServerSocketChannel listener, VrrpReports reports) {
         this.path = path;
         this.listener = listener;
         this.reports = reports;
     }
 
     /** Opens the socket and starts serving. @throws IOException if it cannot be bound or another process is listening on it */
-    static ReportSocket open(Path path, Reports reports) throws IOException {
+    static ReportSocket open(Path path, VrrpReports reports) throws IOException {
         if (Files.exists(path)) {
             removeLeftover(path);
         }
@@ -51,9 +51,9 @@ final class ReportSocket implements Closeable {
         try {
             listener.bind(UnixDomainSocketAddress.of(path), BACKLOG);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-        } catch (IOException refused) {
+        } catch (IOException e) {
             listener.close();
-            throw refused;
+            throw e;
         }
         ReportSocket socket = new ReportSocket(path, listener, reports);
         Thread.ofVirtual().name("report-socket").start(socket::serve);
@@ -64,7 +64,7 @@ final class ReportSocket implements Closeable {
     private static void removeLeftover(Path path) throws IOException {
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             throw new IOException(path + ": another process is listening there; see --socket");
-        } catch (java.net.ConnectException nobody) {
+        } catch (java.net.ConnectException e) {
             Files.delete(path);
         }
     }
@@ -72,11 +72,11 @@ final class ReportSocket implements Closeable {
     private void serve() {
         while (listener.isOpen()) {
             try (SocketChannel client = listener.accept()) {
-                ScheduledFuture<?> end =
-                        clock.schedule(() -> close(client), PATIENCE_S, TimeUnit.SECONDS);
-                answer(client);
-                boolean _ = end.cancel(false);
-            } catch (ClosedChannelException ended) {
+                ScheduledFuture<?> timeout =
+                        timer.schedule(() -> close(client), TIMEOUT_S, TimeUnit.SECONDS);
+                respond(client);
+                boolean _ = timeout.cancel(false);
+            } catch (ClosedChannelException e) {
                 LOG.debug("a status request was aborted");
             } catch (IOException failure) {
                 LOG.warn("{}: {}", path, failure.getMessage());
@@ -84,40 +84,40 @@ final class ReportSocket implements Closeable {
         }
     }
 
-    private void answer(SocketChannel client) throws IOException {
-        ByteBuffer question = ByteBuffer.allocate(QUESTION_BYTES);
-        while (question.hasRemaining() && !endsLine(question)) {
-            if (client.read(question) < 0) {
+    private void respond(SocketChannel client) throws IOException {
+        ByteBuffer request = ByteBuffer.allocate(REQUEST_BYTES);
+        while (request.hasRemaining() && !endsLine(request)) {
+            if (client.read(request) < 0) {
                 break;
             }
         }
         String kind =
-                new String(question.array(), 0, question.position(), StandardCharsets.UTF_8)
+                new String(request.array(), 0, request.position(), StandardCharsets.UTF_8)
                         .strip();
-        ByteBuffer answer = StandardCharsets.UTF_8.encode(reports.text(kind));
-        while (answer.hasRemaining()) {
-            int _ = client.write(answer);
+        ByteBuffer response = StandardCharsets.UTF_8.encode(reports.text(kind));
+        while (response.hasRemaining()) {
+            int _ = client.write(response);
         }
     }
 
-    private static boolean endsLine(ByteBuffer question) {
-        return question.position() > 0 && question.get(question.position() - 1) == '\n';
+    private static boolean endsLine(ByteBuffer request) {
+        return request.position() > 0 && request.get(request.position() - 1) == '\n';
     }
 
     private static void close(SocketChannel client) {
         try {
             client.close();
-        } catch (IOException gone) {
-            LOG.debug("cannot close a client connection: {}", gone.getMessage());
+        } catch (IOException e) {
+            LOG.debug("cannot close a client connection: {}", e.getMessage());
         }
     }
 
     /** Requests a report from the process that listens on the socket. */
-    static String ask(Path path, String kind) throws IOException {
+    static String query(Path path, String kind) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
-            ByteBuffer question = StandardCharsets.UTF_8.encode(kind + "\n");
-            while (question.hasRemaining()) {
-                int _ = channel.write(question);
+            ByteBuffer request = StandardCharsets.UTF_8.encode(kind + "\n");
+            while (request.hasRemaining()) {
+                int _ = channel.write(request);
             }
             return new String(
                     Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
@@ -127,7 +127,7 @@ final class ReportSocket implements Closeable {
     @Override
     public void close() throws IOException {
         listener.close();
-        var _ = clock.shutdownNow();
+        var _ = timer.shutdownNow();
         boolean _ = Files.deleteIfExists(path);
     }
 }

@@ -2,8 +2,8 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.host.logging.Syslog;
 import io.aplomb.host.process.ListenAddress;
-import io.aplomb.host.text.SpokenLanguage;
-import io.aplomb.vip.lvs.plan.Choice;
+import io.aplomb.host.text.MessageLanguage;
+import io.aplomb.vip.lvs.plan.EngineSelection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ record VrrpArguments(
         List<Path> pidFiles,
         boolean check,
         Optional<String> configId,
-        Choice.Fallback lvsFallback,
+        EngineSelection.Fallback lvsFallback,
         Optional<String> language,
         boolean show,
         boolean json,
@@ -46,11 +46,11 @@ record VrrpArguments(
     /** Returns the path of the status socket, which defaults to a sibling of the PID file if there is one. */
     Path socketPath() {
         return socket.orElseGet(
-                () -> pidFiles.isEmpty() ? DEFAULT_SOCKET : beside(pidFiles.getFirst()));
+                () -> pidFiles.isEmpty() ? DEFAULT_SOCKET : socketFor(pidFiles.getFirst()));
     }
 
     /** Maps {@code x.pid} to {@code x.sock}. */
-    private static Path beside(Path pidFile) {
+    private static Path socketFor(Path pidFile) {
         String text = pidFile.toString();
         String stem = text.endsWith(".pid") ? text.substring(0, text.length() - 4) : text;
         return Path.of(stem + ".sock");
@@ -66,16 +66,16 @@ record VrrpArguments(
     }
 
     /** Parses the arguments after {@code aplomb vrrp}. */
-    static VrrpArguments parse(List<String> words) throws UsageException {
-        Draft draft = new Draft(new ArrayDeque<>(words));
-        while (!draft.words.isEmpty()) {
-            String word = draft.words.removeFirst();
-            if (word.startsWith("--")) {
-                draft.longOption(word.substring(2));
-            } else if (word.startsWith("-") && word.length() > 1) {
-                draft.shortOptions(word.substring(1));
+    static VrrpArguments parse(List<String> args) throws UsageException {
+        Draft draft = new Draft(new ArrayDeque<>(args));
+        while (!draft.args.isEmpty()) {
+            String arg = draft.args.removeFirst();
+            if (arg.startsWith("--")) {
+                draft.longOption(arg.substring(2));
+            } else if (arg.startsWith("-") && arg.length() > 1) {
+                draft.shortOptions(arg.substring(1));
             } else {
-                throw new UsageException("not an option: " + word);
+                throw new UsageException("not an option: " + arg);
             }
         }
         return draft.arguments();
@@ -83,15 +83,15 @@ record VrrpArguments(
 
     /** Mutable state of the parser. */
     private static final class Draft {
-        private final Deque<String> words;
+        private final Deque<String> args;
         private Path file = DEFAULT_FILE;
         private boolean foreground;
-        private LogOptions log = LogOptions.USUAL;
+        private LogOptions log = LogOptions.DEFAULT;
         private boolean dump;
         private final List<Path> pidFiles = new ArrayList<>();
         private boolean check;
         private Optional<String> configId = Optional.empty();
-        private Choice.Fallback lvsFallback = Choice.Fallback.REFUSE;
+        private EngineSelection.Fallback lvsFallback = EngineSelection.Fallback.REFUSE;
         private Optional<String> language = Optional.empty();
         private boolean show;
         private boolean json;
@@ -102,8 +102,8 @@ record VrrpArguments(
         private boolean help;
         private boolean version;
 
-        Draft(Deque<String> words) {
-            this.words = words;
+        Draft(Deque<String> args) {
+            this.args = args;
         }
 
         private void shortOptions(String letters) throws UsageException {
@@ -151,38 +151,38 @@ record VrrpArguments(
             if (!rest.isEmpty()) {
                 return rest;
             }
-            if (words.isEmpty()) {
+            if (args.isEmpty()) {
                 throw new UsageException(option + " needs a value");
             }
-            return words.removeFirst();
+            return args.removeFirst();
         }
 
         private void longOption(String text) throws UsageException {
             int equals = text.indexOf('=');
             String name = equals < 0 ? text : text.substring(0, equals);
-            String given = equals < 0 ? "" : text.substring(equals + 1);
+            String inlineValue = equals < 0 ? "" : text.substring(equals + 1);
             switch (name) {
-                case "use-file" -> file = Path.of(value("--use-file", given));
-                case "pid" -> pidFiles.addFirst(Path.of(value("--pid", given)));
-                case "vrrp_pid" -> pidFiles.addLast(Path.of(value("--vrrp_pid", given)));
-                case "config-id" -> configId = Optional.of(value("--config-id", given));
+                case "use-file" -> file = Path.of(value("--use-file", inlineValue));
+                case "pid" -> pidFiles.addFirst(Path.of(value("--pid", inlineValue)));
+                case "vrrp_pid" -> pidFiles.addLast(Path.of(value("--vrrp_pid", inlineValue)));
+                case "config-id" -> configId = Optional.of(value("--config-id", inlineValue));
                 case "show" -> show = true;
                 case "json" -> json = true;
-                case "socket" -> socket = Optional.of(Path.of(value("--socket", given)));
-                case "metrics" -> metrics = Optional.of(address(value("--metrics", given)));
+                case "socket" -> socket = Optional.of(Path.of(value("--socket", inlineValue)));
+                case "metrics" -> metrics = Optional.of(address(value("--metrics", inlineValue)));
                 case "watch-proxy" ->
-                        watchedProxy = Optional.of(Path.of(value("--watch-proxy", given)));
-                case "signum" -> signal = Optional.of(value("--signum", given));
-                case "lang" -> language = Optional.of(language(value("--lang", given)));
-                case "lvs-fallback" -> lvsFallback = fallback(value("--lvs-fallback", given));
+                        watchedProxy = Optional.of(Path.of(value("--watch-proxy", inlineValue)));
+                case "signum" -> signal = Optional.of(value("--signum", inlineValue));
+                case "lang" -> language = Optional.of(language(value("--lang", inlineValue)));
+                case "lvs-fallback" -> lvsFallback = fallback(value("--lvs-fallback", inlineValue));
                 case "dont-fork" -> foreground = true;
                 case "log-console" -> log = log.withConsole();
                 case "log-detail" -> log = log.withDetails();
                 case "no-syslog" -> log = log.withoutSyslog();
                 case "log-facility" ->
-                        log = log.withFacility(facility(value("--log-facility", given)));
+                        log = log.withFacility(facility(value("--log-facility", inlineValue)));
                 case "syslog-socket" ->
-                        log = log.withSocket(socket(value("--syslog-socket", given)));
+                        log = log.withSocket(socket(value("--syslog-socket", inlineValue)));
                 case "dump-conf" -> dump = true;
                 case "config-test" -> check = true;
                 case "vrrp" -> {}
@@ -192,16 +192,16 @@ record VrrpArguments(
             }
         }
 
-        private static String language(String word) throws UsageException {
-            Optional<String> problem = SpokenLanguage.problem(word);
+        private static String language(String arg) throws UsageException {
+            Optional<String> problem = MessageLanguage.problem(arg);
             if (problem.isPresent()) {
                 throw new UsageException(problem.get());
             }
-            return word;
+            return arg;
         }
 
-        private static int facility(String word) throws UsageException {
-            return Syslog.facility(word)
+        private static int facility(String arg) throws UsageException {
+            return Syslog.facility(arg)
                     .orElseThrow(
                             () ->
                                     new UsageException(
@@ -225,10 +225,10 @@ record VrrpArguments(
                                                     + " 127.0.0.1:9165"));
         }
 
-        private static Choice.Fallback fallback(String word) throws UsageException {
-            return switch (word) {
-                case "proxy" -> Choice.Fallback.PROXY;
-                case "refuse" -> Choice.Fallback.REFUSE;
+        private static EngineSelection.Fallback fallback(String arg) throws UsageException {
+            return switch (arg) {
+                case "proxy" -> EngineSelection.Fallback.PROXY;
+                case "refuse" -> EngineSelection.Fallback.REFUSE;
                 default -> throw new UsageException("--lvs-fallback takes proxy or refuse");
             };
         }

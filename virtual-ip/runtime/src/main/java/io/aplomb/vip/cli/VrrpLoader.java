@@ -8,7 +8,7 @@ import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.keepalived.compile.LoadResult;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
-import io.aplomb.vip.node.MachineReview;
+import io.aplomb.vip.node.PreflightCheck;
 import io.aplomb.vip.node.VrrpAdvice;
 import io.aplomb.vip.virtualserver.Layer4Plan;
 import io.aplomb.vip.vrrp.advice.Advice;
@@ -59,21 +59,21 @@ final class VrrpLoader {
     }
 
     /** Loads the configuration with the content of one file replaced. */
-    Loaded load(Path file, byte[] octets) {
+    Loaded load(Path file, byte[] bytes) {
         String name =
                 arguments.file().toAbsolutePath().equals(file)
                         ? arguments.file().toString()
                         : file.toString();
-        return load(new KeepalivedDisk(Map.of(name, octets)));
+        return load(new KeepalivedDisk(Map.of(name, bytes)));
     }
 
     private Loaded load(KeepalivedDisk disk) {
-        LoadOptions usual = LoadOptions.forHost(hostName(), new SecureRandom().nextLong());
+        LoadOptions defaults = LoadOptions.forHost(hostName(), new SecureRandom().nextLong());
         LoadOptions options =
                 new LoadOptions(
-                        arguments.configId().orElse(usual.configId()),
-                        usual.hostName(),
-                        usual.randomSeed());
+                        arguments.configId().orElse(defaults.configId()),
+                        defaults.hostName(),
+                        defaults.randomSeed());
         String file = arguments.file().toString();
         LoadResult result = KeepalivedConfig.load(file, disk, options);
         List<Finding> findings = new ArrayList<>();
@@ -82,7 +82,7 @@ final class VrrpLoader {
         }
         VrrpConfig config = result.config();
         if (config == null) {
-            return new Loaded(Optional.empty(), Layer4Plan.NOTHING, findings);
+            return new Loaded(Optional.empty(), Layer4Plan.EMPTY, findings);
         }
         Layer4Plan layer4 = layer4(config);
         layer4.refusals()
@@ -90,18 +90,18 @@ final class VrrpLoader {
         if (!layer4.refusals().isEmpty()) {
             return new Loaded(Optional.empty(), layer4, findings);
         }
-        MachineReview.Reviewed reviewed = MachineReview.of(config);
-        VrrpConfig usable = reviewed.config();
-        reviewed.findings()
+        PreflightCheck.Result checked = PreflightCheck.of(config);
+        VrrpConfig usable = checked.config();
+        checked.findings()
                 .forEach(each -> findings.add(new Finding(each.severity(), each.render())));
-        VrrpAdvice.about(usable).forEach(advice -> findings.add(finding(usable, advice)));
+        VrrpAdvice.analyze(usable).forEach(advice -> findings.add(finding(usable, advice)));
         return new Loaded(Optional.of(usable), layer4, findings);
     }
 
     /** Plans the virtual servers, probing the kernel only if there are any. */
     private Layer4Plan layer4(VrrpConfig config) {
         return config.virtualServers().isEmpty()
-                ? Layer4Plan.NOTHING
+                ? Layer4Plan.EMPTY
                 : Layer4Plan.of(
                         config.virtualServers(), Layer4Plan.engines(), arguments.lvsFallback());
     }
@@ -122,7 +122,7 @@ final class VrrpLoader {
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "localhost";
         }
     }

@@ -1,12 +1,12 @@
 package io.aplomb.vip.cli;
 
 import io.aplomb.api.event.EventKind;
-import io.aplomb.host.control.Desk;
+import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Daemon;
 import io.aplomb.host.process.PidFile;
 import io.aplomb.host.process.ProcessSignals;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.linux.Capabilities;
 import io.aplomb.linux.Capabilities.Capability;
 import io.aplomb.vip.cli.VrrpArguments.UsageException;
@@ -53,9 +53,9 @@ public final class VrrpRun {
     }
 
     /** Runs the command with the arguments after {@code aplomb vrrp} and returns the exit code. */
-    public int run(List<String> words) {
+    public int run(List<String> args) {
         try {
-            VrrpArguments arguments = VrrpArguments.parse(words);
+            VrrpArguments arguments = VrrpArguments.parse(args);
             if (arguments.help()) {
                 out.println(VrrpUsage.text());
                 return OK;
@@ -65,8 +65,8 @@ public final class VrrpRun {
                 return OK;
             }
             return arguments.show() ? show(arguments) : run(arguments);
-        } catch (UsageException wrong) {
-            err.println("aplomb vrrp: " + wrong.getMessage());
+        } catch (UsageException e) {
+            err.println("aplomb vrrp: " + e.getMessage());
             err.println(VrrpUsage.text());
             return FAILED;
         }
@@ -75,13 +75,13 @@ public final class VrrpRun {
     private int show(VrrpArguments arguments) {
         Path socket = arguments.socketPath();
         try {
-            out.print(ReportSocket.ask(socket, arguments.json() ? "json" : "text"));
+            out.print(ReportSocket.query(socket, arguments.json() ? "json" : "text"));
             out.flush();
             return OK;
-        } catch (IOException refused) {
+        } catch (IOException e) {
             err.println(
                     "aplomb vrrp: nothing answers at %s: %s; name it with --socket, or with the pid"
-                                    .formatted(socket, refused.getMessage())
+                                    .formatted(socket, e.getMessage())
                             + " file (-p) that the process has");
             return FAILED;
         }
@@ -92,7 +92,7 @@ public final class VrrpRun {
         arguments.log().apply(child.isPresent());
         VrrpLoader loader =
                 new VrrpLoader(
-                        arguments, SpokenLanguage.isFrench(arguments.language(), environment));
+                        arguments, MessageLanguage.isFrench(arguments.language(), environment));
         VrrpLoader.Loaded loaded = loader.load();
         // The parent has already printed the diagnostics to the terminal, so a daemonized child
         // logs them.
@@ -109,9 +109,9 @@ public final class VrrpRun {
             out.println("Configuration file is valid");
             return OK;
         }
-        Optional<String> lacking = lacking();
-        if (lacking.isPresent()) {
-            err.println("aplomb vrrp: " + lacking.get());
+        Optional<String> missingCapabilities = missingCapabilities();
+        if (missingCapabilities.isPresent()) {
+            err.println("aplomb vrrp: " + missingCapabilities.get());
             return FAILED;
         }
         if (child.isEmpty() && !arguments.foreground()) {
@@ -121,7 +121,7 @@ public final class VrrpRun {
     }
 
     /** Returns a message about missing capabilities, or empty if the process has all it needs. */
-    private static Optional<String> lacking() {
+    private static Optional<String> missingCapabilities() {
         try {
             List<Capability> missing =
                     Capabilities.missing(Capability.CAP_NET_ADMIN, Capability.CAP_NET_RAW);
@@ -130,29 +130,29 @@ public final class VrrpRun {
             }
             return Optional.of(
                     "a virtual IP needs %s: run as root, or with AmbientCapabilities=%s in the unit"
-                            .formatted(words(missing, " and "), words(missing, " ")));
+                            .formatted(joinNames(missing, " and "), joinNames(missing, " ")));
         } catch (IOException unreadable) {
             return Optional.of("cannot determine this process's capabilities: " + unreadable.getMessage());
         }
     }
 
-    private static String words(List<Capability> capabilities, String between) {
-        return String.join(between, capabilities.stream().map(Enum::name).toList());
+    private static String joinNames(List<Capability> capabilities, String separator) {
+        return String.join(separator, capabilities.stream().map(Enum::name).toList());
     }
 
     private int daemonize() {
         try {
             return switch (Daemon.launch()) {
-                case Daemon.Outcome.Ready _ -> OK;
-                case Daemon.Outcome.Failed(String reason) -> {
+                case Daemon.LaunchResult.Ready _ -> OK;
+                case Daemon.LaunchResult.Failed(String reason) -> {
                     if (!reason.isEmpty()) {
                         err.println("aplomb vrrp: " + reason);
                     }
                     yield FAILED;
                 }
             };
-        } catch (IOException refused) {
-            err.println("aplomb vrrp: could not go into the background: " + refused);
+        } catch (IOException e) {
+            err.println("aplomb vrrp: could not go into the background: " + e);
             return FAILED;
         }
     }
@@ -170,11 +170,11 @@ public final class VrrpRun {
                 Layer4Node layer4 =
                         Layer4Node.start(config, loaded.layer4(), proxyFallback.get(), events);
                 VrrpNode node = VrrpNode.start(config, arguments.watchedProxy(), events)) {
-            Reports reports = new Reports(node, layer4, temporaryFolder());
-            VrrpSteering steering = new VrrpSteering(node, layer4, loader, requests, reports);
-            VrrpAttendant attendant = new VrrpAttendant(node, steering, arguments.file());
+            VrrpReports reports = new VrrpReports(node, layer4, temporaryDirectory());
+            VrrpController controller = new VrrpController(node, layer4, loader, requests, reports);
+            VrrpManagedService service = new VrrpManagedService(node, controller, arguments.file());
             try (var _ = openSocket(arguments, reports);
-                    var _ = Desk.open(environment, "vrrp", attendant);
+                    var _ = ControlSocket.open(environment, "vrrp", service);
                     var _ = openMetrics(arguments, reports)) {
                 node.onEnd(() -> requests.request(ProcessSignals.Request.ENDED));
                 for (Path file : arguments.pidFiles()) {
@@ -183,41 +183,41 @@ public final class VrrpRun {
                 if (child.isPresent()) {
                     child.get().ready();
                 }
-                events.tell(EventKind.PROCESS_STARTED, "aplomb vrrp", "");
-                boolean asked = steering.untilEnd();
+                events.emit(EventKind.PROCESS_STARTED, "aplomb vrrp", "");
+                boolean stopRequested = controller.handleRequests();
                 for (Path file : arguments.pidFiles()) {
                     PidFile.remove(file);
                 }
-                if (asked) {
-                    events.tell(EventKind.PROCESS_STOPPED, "aplomb vrrp", "");
+                if (stopRequested) {
+                    events.emit(EventKind.PROCESS_STOPPED, "aplomb vrrp", "");
                 }
-                return asked ? OK : FAILED;
+                return stopRequested ? OK : FAILED;
             }
-        } catch (IOException refused) {
-            err.println("aplomb vrrp: " + refused.getMessage());
+        } catch (IOException e) {
+            err.println("aplomb vrrp: " + e.getMessage());
             return FAILED;
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException stopRequested) {
             Thread.currentThread().interrupt();
             return FAILED;
         }
     }
 
     /** Returns the directory for dump files, the same one that keepalived uses. */
-    private Path temporaryFolder() {
+    private Path temporaryDirectory() {
         return Path.of(environment.getOrDefault("TMPDIR", "/tmp"));
     }
 
     /** Opens the status socket. A failure only disables {@code --show} and is not fatal. */
-    private static Closeable openSocket(VrrpArguments arguments, Reports reports) {
+    private static Closeable openSocket(VrrpArguments arguments, VrrpReports reports) {
         try {
             return ReportSocket.open(arguments.socketPath(), reports);
-        } catch (IOException refused) {
-            LOG.warn("--show will not be answered: {}", refused.getMessage());
+        } catch (IOException e) {
+            LOG.warn("--show will not be answered: {}", e.getMessage());
             return () -> {};
         }
     }
 
-    private static Closeable openMetrics(VrrpArguments arguments, Reports reports)
+    private static Closeable openMetrics(VrrpArguments arguments, VrrpReports reports)
             throws IOException {
         if (arguments.metrics().isEmpty()) {
             return () -> {};

@@ -1,7 +1,7 @@
 package io.aplomb.vip.mail;
 
-import io.aplomb.host.notify.Letter;
-import io.aplomb.host.notify.Post;
+import io.aplomb.host.notify.MailMessage;
+import io.aplomb.host.notify.SmtpSender;
 import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.GlobalDefinitions.Mail;
 import jakarta.mail.MessagingException;
@@ -23,34 +23,34 @@ public final class Mailer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
 
     /** Queue limit. A longer backlog would be out of date. */
-    private static final int MOST_WAITING = 100;
+    private static final int MAX_QUEUED = 100;
 
-    private static final List<Duration> USUAL_PAUSES =
+    private static final List<Duration> DEFAULT_RETRY_DELAYS =
             List.of(Duration.ofSeconds(5), Duration.ofSeconds(30));
 
-    private static final Duration USUAL_LAST_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     /** An empty element marks the end of the queue. */
-    private final BlockingQueue<Optional<Order>> orders = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Optional<QueuedMail>> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
 
-    private final List<Duration> pauses;
-    private final Duration lastPatience;
+    private final List<Duration> retryDelays;
+    private final Duration closeTimeout;
     private final Thread thread;
     private volatile @Nullable Outbox outbox;
     private final CountDownLatch closing = new CountDownLatch(1);
 
     /** Message with the outbox through which to send it. */
-    private record Order(Outbox outbox, Letter letter) {}
+    private record QueuedMail(Outbox outbox, MailMessage message) {}
 
     /** Starts the mailer. It sends nothing while no server or no recipient is configured. */
     public Mailer(GlobalDefinitions global) {
-        this(global, USUAL_PAUSES, USUAL_LAST_PATIENCE);
+        this(global, DEFAULT_RETRY_DELAYS, DEFAULT_CLOSE_TIMEOUT);
     }
 
-    /** Starts the mailer with custom timing. @param pauses the delay before each retry @param lastPatience how long {@link #close} waits for queued messages */
-    Mailer(GlobalDefinitions global, List<Duration> pauses, Duration lastPatience) {
-        this.pauses = List.copyOf(pauses);
-        this.lastPatience = lastPatience;
+    /** Starts the mailer with custom timing. @param retryDelays the delay before each retry @param closeTimeout how long {@link #close} waits for queued messages */
+    Mailer(GlobalDefinitions global, List<Duration> retryDelays, Duration closeTimeout) {
+        this.retryDelays = List.copyOf(retryDelays);
+        this.closeTimeout = closeTimeout;
         this.outbox = outbox(global);
         this.thread = Thread.ofVirtual().name("mail").start(this::run);
     }
@@ -64,52 +64,52 @@ public final class Mailer implements Closeable {
     }
 
     /** Applies a new configuration to subsequent messages. */
-    public void become(GlobalDefinitions global) {
+    public void reconfigure(GlobalDefinitions global) {
         outbox = outbox(global);
     }
 
     /** Queues a message, or drops it with a warning if that is impossible. */
-    public void send(Letter letter) {
-        Outbox by = outbox;
-        if (by == null) {
-            LOG.warn("no smtp_server or no notification_email; not sent: {}", letter.subject());
-        } else if (isClosing() || !orders.offer(Optional.of(new Order(by, letter)))) {
-            LOG.warn("{} e-mails are queued; not sent: {}", orders.size(), letter.subject());
+    public void send(MailMessage message) {
+        Outbox current = outbox;
+        if (current == null) {
+            LOG.warn("no smtp_server or no notification_email; not sent: {}", message.subject());
+        } else if (isClosing() || !queue.offer(Optional.of(new QueuedMail(current, message)))) {
+            LOG.warn("{} e-mails are queued; not sent: {}", queue.size(), message.subject());
         }
     }
 
     private void run() {
         try {
-            Optional<Order> order = orders.take();
-            while (order.isPresent()) {
-                deliver(order.get());
-                order = orders.take();
+            Optional<QueuedMail> queued = queue.take();
+            while (queued.isPresent()) {
+                deliver(queued.get());
+                queued = queue.take();
             }
-        } catch (InterruptedException asked) {
-            LOG.debug("mailer stopped with {} e-mails queued", orders.size());
+        } catch (InterruptedException e) {
+            LOG.debug("mailer stopped with {} e-mails queued", queue.size());
         }
     }
 
-    private void deliver(Order order) throws InterruptedException {
+    private void deliver(QueuedMail queued) throws InterruptedException {
         for (int tries = 0; ; tries++) {
-            boolean last = tries == pauses.size() || isClosing();
+            boolean last = tries == retryDelays.size() || isClosing();
             try {
-                order.outbox().send(order.letter());
-                LOG.debug("sent: {}", order.letter().subject());
+                queued.outbox().send(queued.message());
+                LOG.debug("sent: {}", queued.message().subject());
                 return;
             } catch (MessagingException failure) {
                 LOG.warn(
                         "e-mail via {}: {}; {}: {}",
-                        order.outbox().server(),
-                        Post.reason(failure),
+                        queued.outbox().server(),
+                        SmtpSender.reason(failure),
                         last ? "not sent" : "trying again",
-                        order.letter().subject());
+                        queued.message().subject());
             }
             if (last) {
                 return;
             }
             // Closing cuts the delay short and triggers one final attempt.
-            boolean _ = closing.await(pauses.get(tries).toNanos(), TimeUnit.NANOSECONDS);
+            boolean _ = closing.await(retryDelays.get(tries).toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -122,12 +122,12 @@ public final class Mailer implements Closeable {
     public void close() {
         closing.countDown();
         try {
-            if (!orders.offer(Optional.empty()) || !thread.join(lastPatience)) {
+            if (!queue.offer(Optional.empty()) || !thread.join(closeTimeout)) {
                 LOG.warn("queued e-mail was not sent before shutdown");
                 thread.interrupt();
-                boolean _ = thread.join(lastPatience);
+                boolean _ = thread.join(closeTimeout);
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

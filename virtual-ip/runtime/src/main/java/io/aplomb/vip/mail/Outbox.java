@@ -1,8 +1,8 @@
 package io.aplomb.vip.mail;
 
-import io.aplomb.host.notify.Letter;
+import io.aplomb.host.notify.MailMessage;
 import io.aplomb.host.notify.MailRoute;
-import io.aplomb.host.notify.Post;
+import io.aplomb.host.notify.SmtpSender;
 import io.aplomb.vip.model.GlobalDefinitions.Mail;
 import jakarta.mail.MessagingException;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Outbox {
                         MailRoute.Encryption.NONE,
                         null,
                         null,
-                        mail.from() == null ? "keepalived@" + Post.hostName() : mail.from(),
+                        mail.from() == null ? "keepalived@" + SmtpSender.hostName() : mail.from(),
                         mail.heloName(),
                         TimeUnit.NANOSECONDS.toMillis(mail.connectTimeoutNs()));
     }
@@ -37,13 +37,13 @@ final class Outbox {
     }
 
     /** Sends a message and waits until the server accepts it. @throws MessagingException if it is accepted for no recipient */
-    void send(Letter letter) throws MessagingException {
-        Post.send(
+    void send(MailMessage message) throws MessagingException {
+        SmtpSender.send(
                 route,
                 recipients,
-                new Post.Content(
-                        "[%s] %s".formatted(machine, letter.subject()),
-                        letter.text() + "\r\n",
+                new SmtpSender.Content(
+                        "[%s] %s".formatted(machine, message.subject()),
+                        message.text() + "\r\n",
                         Map.of()));
     }
 }

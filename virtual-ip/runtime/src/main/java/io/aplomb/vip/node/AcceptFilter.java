@@ -5,7 +5,7 @@ import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.nftables.Batch;
 import io.aplomb.linux.nftables.Family;
 import io.aplomb.linux.nftables.NfTables;
-import io.aplomb.vip.node.AcceptRules.Refused;
+import io.aplomb.vip.node.AcceptRules.BlockedAddress;
 import java.io.Closeable;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -22,9 +22,9 @@ final class AcceptFilter implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptFilter.class);
 
     private final String table;
-    private final Map<String, List<Refused>> byOwner = new HashMap<>();
+    private final Map<String, List<BlockedAddress>> byOwner = new HashMap<>();
     private @Nullable NfTables tables;
-    private boolean there;
+    private boolean installed;
 
     /** Creates the filter. The table is created only when needed. */
     AcceptFilter(String table) {
@@ -34,14 +34,14 @@ final class AcceptFilter implements Closeable {
     /** Verifies kernel support and removes a predecessor's table. @throws SystemCallException with EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables, or EPERM if another process owns the table */
     void prepare() throws SystemCallException {
         open().apply(new Batch().removeTable(Family.INET, table));
-        there = false;
-        write(Set.of(new Refused(IpAddress.v4(0), 0)));
+        installed = false;
+        write(Set.of(new BlockedAddress(IpAddress.v4(0), 0)));
         write(Set.of());
     }
 
     /** Replaces the set of blocked addresses for one owner. */
-    void set(String owner, List<Refused> refused) {
-        List<Refused> before = byOwner.getOrDefault(owner, List.of());
+    void set(String owner, List<BlockedAddress> refused) {
+        List<BlockedAddress> before = byOwner.getOrDefault(owner, List.of());
         if (before.equals(refused)) {
             return;
         }
@@ -50,7 +50,7 @@ final class AcceptFilter implements Closeable {
         } else {
             byOwner.put(owner, List.copyOf(refused));
         }
-        Set<Refused> all = new LinkedHashSet<>();
+        Set<BlockedAddress> all = new LinkedHashSet<>();
         byOwner.values().forEach(all::addAll);
         try {
             write(all);
@@ -68,8 +68,8 @@ final class AcceptFilter implements Closeable {
         return present;
     }
 
-    private void write(Set<Refused> all) throws SystemCallException {
-        if (all.isEmpty() && !there) {
+    private void write(Set<BlockedAddress> all) throws SystemCallException {
+        if (all.isEmpty() && !installed) {
             return;
         }
         try {
@@ -80,12 +80,12 @@ final class AcceptFilter implements Closeable {
             }
             open().apply(batch(all, false));
         }
-        there = !all.isEmpty();
+        installed = !all.isEmpty();
     }
 
-    private Batch batch(Set<Refused> all, boolean owned) {
+    private Batch batch(Set<BlockedAddress> all, boolean owned) {
         Batch batch = new Batch();
-        if (there) {
+        if (installed) {
             Batch _ = batch.deleteTable(Family.INET, table);
         }
         if (!all.isEmpty()) {

@@ -53,7 +53,7 @@ final class AcceptRules {
     private AcceptRules() {}
 
     /** Blocked address with its interface. */
-    record Refused(IpAddress address, int linkIndex) {
+    record BlockedAddress(IpAddress address, int linkIndex) {
 
         private boolean isLinkLocal() {
             return address.v6() && (address.high() & LINK_LOCAL_MASK) == LINK_LOCAL_BITS;
@@ -61,12 +61,12 @@ final class AcceptRules {
     }
 
     /** Populates an empty table. */
-    static void fill(Batch batch, String table, Collection<Refused> refused) {
-        addSet(batch, table, SetSpec.of(V4, SetSpec.Type.IPV4), elements(refused, V4));
-        addSet(batch, table, SetSpec.of(V6, SetSpec.Type.IPV6), elements(refused, V6));
+    static void fill(Batch batch, String table, Collection<BlockedAddress> blocked) {
+        addSet(batch, table, SetSpec.of(V4, SetSpec.Type.IPV4), elements(blocked, V4));
+        addSet(batch, table, SetSpec.of(V6, SetSpec.Type.IPV6), elements(blocked, V6));
         SetSpec.Type onLink =
                 SetSpec.Type.concatenation(SetSpec.Type.IPV6, SetSpec.Type.INTERFACE_INDEX);
-        addSet(batch, table, SetSpec.of(LINK_LOCAL, onLink), elements(refused, LINK_LOCAL));
+        addSet(batch, table, SetSpec.of(LINK_LOCAL, onLink), elements(blocked, LINK_LOCAL));
         Batch _ = batch.addChain(Family.INET, table, "in", hook(Hook.Point.INPUT));
         Batch _ = batch.addChain(Family.INET, table, "out", hook(Hook.Point.OUTPUT));
         rules(batch, table, "in", true);
@@ -82,9 +82,9 @@ final class AcceptRules {
         Batch _ = batch.addElements(Family.INET, table, set.name(), elements);
     }
 
-    private static List<SetElement> elements(Collection<Refused> refused, String set) {
+    private static List<SetElement> elements(Collection<BlockedAddress> blocked, String set) {
         List<Bytes> keys = new ArrayList<>();
-        for (Refused each : refused) {
+        for (BlockedAddress each : blocked) {
             String own = each.isLinkLocal() ? LINK_LOCAL : each.address().v6() ? V6 : V4;
             Bytes key = each.isLinkLocal() ? keyOnLink(each) : Bytes.of(each.address().toBytes());
             if (own.equals(set) && !keys.contains(key)) {
@@ -94,13 +94,13 @@ final class AcceptRules {
         return keys.stream().<SetElement>map(SetElement.Member::new).toList();
     }
 
-    private static Bytes keyOnLink(Refused refused) {
-        byte[] address = refused.address().toBytes();
+    private static Bytes keyOnLink(BlockedAddress blocked) {
+        byte[] address = blocked.address().toBytes();
         return Bytes.of(
                 ByteBuffer.allocate(address.length + Integer.BYTES)
                         .order(ByteOrder.nativeOrder())
                         .put(address)
-                        .putInt(refused.linkIndex())
+                        .putInt(blocked.linkIndex())
                         .array());
     }
 
@@ -148,7 +148,7 @@ final class AcceptRules {
         return new Payload(Expression.Base.NETWORK, offset, bytes, FIRST);
     }
 
-    private static Expression is(Relation relation, int octet) {
-        return new Compare(FIRST, relation, Bytes.of(new byte[] {(byte) octet}));
+    private static Expression is(Relation relation, int b) {
+        return new Compare(FIRST, relation, Bytes.of(new byte[] {(byte) b}));
     }
 }

@@ -56,94 +56,94 @@ final class AdvertSocket implements Closeable {
     private static final int IPV6_BYTES = 16;
 
     private final AdvertPath path;
-    private final RawSocket hearing;
-    private final RawSocket speaking;
+    private final RawSocket receiver;
+    private final RawSocket sender;
 
-    private AdvertSocket(AdvertPath path, RawSocket hearing, RawSocket speaking) {
+    private AdvertSocket(AdvertPath path, RawSocket receiver, RawSocket sender) {
         this.path = path;
-        this.hearing = hearing;
-        this.speaking = speaking;
+        this.receiver = receiver;
+        this.sender = sender;
     }
 
     /** Received advert packet. @param payload the VRRP message @param ttl the TTL or hop limit on arrival, or -1 if the kernel did not report it */
-    record Heard(byte[] payload, IpAddress source, IpAddress destination, int ttl) {}
+    record Packet(byte[] payload, IpAddress source, IpAddress destination, int ttl) {}
 
     /** Opens both sockets. @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or EADDRNOTAVAIL if the source address is neither local nor borrowed */
     static AdvertSocket open(AdvertPath path) throws SystemCallException {
-        RawSocket hearing = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
+        RawSocket receiver = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
         try {
-            prepareToHear(path, hearing);
-            return new AdvertSocket(path, hearing, speaker(path));
-        } catch (SystemCallException refused) {
-            hearing.close();
-            throw refused;
+            configureReceiver(path, receiver);
+            return new AdvertSocket(path, receiver, openSender(path));
+        } catch (SystemCallException e) {
+            receiver.close();
+            throw e;
         }
     }
 
     /** Opens a send-only socket. */
-    private static RawSocket speaker(AdvertPath path) throws SystemCallException {
-        RawSocket speaking = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
+    private static RawSocket openSender(AdvertPath path) throws SystemCallException {
+        RawSocket sender = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
         try {
-            speaking.filter(BpfProgram.nothing());
-            speaking.option(SOL_SOCKET, SO_PRIORITY, TC_PRIO_CONTROL);
+            sender.filter(BpfProgram.dropAll());
+            sender.option(SOL_SOCKET, SO_PRIORITY, TC_PRIO_CONTROL);
             if (path.v6() && path.borrowed()) {
                 // keepalived instead assigns the address to both interfaces, which then both
                 // answer for it.
-                speaking.option(IPPROTO_IPV6, IPV6_FREEBIND, 1);
+                sender.option(IPPROTO_IPV6, IPV6_FREEBIND, 1);
             }
-            speaking.bind(SocketAddresses.inet(path.source(), path.scope()));
+            sender.bind(SocketAddresses.inet(path.source(), path.scope()));
             if (path.v6()) {
-                speaking.option(IPPROTO_IPV6, IPV6_TCLASS, TOS_CONTROL);
-                speaking.option(IPPROTO_IPV6, IPV6_UNICAST_HOPS, TTL);
-                speaking.option(IPPROTO_IPV6, IPV6_MULTICAST_HOPS, TTL);
-                speaking.option(IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0);
-                speaking.option(IPPROTO_IPV6, IPV6_MULTICAST_IF, path.linkIndex());
+                sender.option(IPPROTO_IPV6, IPV6_TCLASS, TOS_CONTROL);
+                sender.option(IPPROTO_IPV6, IPV6_UNICAST_HOPS, TTL);
+                sender.option(IPPROTO_IPV6, IPV6_MULTICAST_HOPS, TTL);
+                sender.option(IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0);
+                sender.option(IPPROTO_IPV6, IPV6_MULTICAST_IF, path.linkIndex());
             } else {
-                speaking.option(IPPROTO_IP, IP_TOS, TOS_CONTROL);
-                speaking.option(IPPROTO_IP, IP_TTL, TTL);
-                speaking.option(IPPROTO_IP, IP_MULTICAST_TTL, TTL);
-                speaking.option(IPPROTO_IP, IP_MULTICAST_LOOP, 0);
-                speaking.option(IPPROTO_IP, IP_MULTICAST_IF, membershipV4(path));
+                sender.option(IPPROTO_IP, IP_TOS, TOS_CONTROL);
+                sender.option(IPPROTO_IP, IP_TTL, TTL);
+                sender.option(IPPROTO_IP, IP_MULTICAST_TTL, TTL);
+                sender.option(IPPROTO_IP, IP_MULTICAST_LOOP, 0);
+                sender.option(IPPROTO_IP, IP_MULTICAST_IF, membershipV4(path));
             }
-            return speaking;
-        } catch (SystemCallException refused) {
-            speaking.close();
-            throw refused;
+            return sender;
+        } catch (SystemCallException e) {
+            sender.close();
+            throw e;
         }
     }
 
     /** Opens a send-only socket that is connected to one destination. */
-    static RawSocket speakerTo(AdvertPath path, IpAddress destination) throws SystemCallException {
-        RawSocket speaking = speaker(path);
+    static RawSocket openConnectedSender(AdvertPath path, IpAddress destination) throws SystemCallException {
+        RawSocket sender = openSender(path);
         try {
-            speaking.connect(socketAddress(path, destination));
-            return speaking;
-        } catch (SystemCallException refused) {
-            speaking.close();
-            throw refused;
+            sender.connect(socketAddress(path, destination));
+            return sender;
+        } catch (SystemCallException e) {
+            sender.close();
+            throw e;
         }
     }
 
-    private static void prepareToHear(AdvertPath path, RawSocket hearing)
+    private static void configureReceiver(AdvertPath path, RawSocket receiver)
             throws SystemCallException {
         boolean group = path.peers().isEmpty();
         if (path.v6()) {
-            hearing.filter(BpfProgram.octet(VRID_OFFSET, path.virtualRouterId()));
-            hearing.option(IPPROTO_IPV6, IPV6_RECVHOPLIMIT, 1);
-            hearing.option(IPPROTO_IPV6, IPV6_RECVPKTINFO, 1);
+            receiver.filter(BpfProgram.matchByte(VRID_OFFSET, path.virtualRouterId()));
+            receiver.option(IPPROTO_IPV6, IPV6_RECVHOPLIMIT, 1);
+            receiver.option(IPPROTO_IPV6, IPV6_RECVPKTINFO, 1);
             if (group) {
-                hearing.option(IPPROTO_IPV6, IPV6_JOIN_GROUP, membershipV6(path));
+                receiver.option(IPPROTO_IPV6, IPV6_JOIN_GROUP, membershipV6(path));
             }
         } else {
-            hearing.filter(BpfProgram.octetAfterIpv4Header(VRID_OFFSET, path.virtualRouterId()));
+            receiver.filter(BpfProgram.matchByteAfterIpv4Header(VRID_OFFSET, path.virtualRouterId()));
             if (group) {
-                hearing.option(IPPROTO_IP, IP_ADD_MEMBERSHIP, membershipV4(path));
+                receiver.option(IPPROTO_IP, IP_ADD_MEMBERSHIP, membershipV4(path));
             }
         }
         if (group) {
-            hearing.option(SOL_SOCKET, SO_BINDTODEVICE, (path.device() + '\0').getBytes(UTF_8));
+            receiver.option(SOL_SOCKET, SO_BINDTODEVICE, (path.device() + '\0').getBytes(UTF_8));
         } else {
-            hearing.bind(SocketAddresses.inet(path.source(), path.scope()));
+            receiver.bind(SocketAddresses.inet(path.source(), path.scope()));
         }
     }
 
@@ -170,12 +170,12 @@ final class AdvertSocket implements Closeable {
 
     /** Returns the descriptor to poll. */
     int fd() {
-        return hearing.fd();
+        return receiver.fd();
     }
 
     /** Sends an advert, whose checksum must have been computed for this destination. */
     void send(byte[] advert, IpAddress destination) throws SystemCallException {
-        speaking.send(advert, socketAddress(path, destination));
+        sender.send(advert, socketAddress(path, destination));
     }
 
     private static byte[] socketAddress(AdvertPath path, IpAddress destination) {
@@ -192,30 +192,30 @@ final class AdvertSocket implements Closeable {
     }
 
     /** Returns the next pending packet, if any. */
-    Optional<Heard> receive() throws SystemCallException {
-        return hearing.receive().map(path.v6() ? AdvertSocket::heardV6 : AdvertSocket::heardV4);
+    Optional<Packet> receive() throws SystemCallException {
+        return receiver.receive().map(path.v6() ? AdvertSocket::parseV6 : AdvertSocket::parseV4);
     }
 
     /** Strips the IP header, which raw IPv4 sockets include (raw(7)). */
-    private static Heard heardV4(Datagram datagram) {
+    private static Packet parseV4(Datagram datagram) {
         byte[] packet = datagram.bytes();
         int headerBytes = (packet[0] & 0x0f) * 4;
         byte[] destination =
                 Arrays.copyOfRange(packet, IPV4_DESTINATION_OFFSET, IPV4_DESTINATION_OFFSET + 4);
-        return new Heard(
+        return new Packet(
                 Arrays.copyOfRange(packet, Math.min(headerBytes, packet.length), packet.length),
                 datagram.senderIp(),
                 IpAddress.ofBytes(destination),
                 Byte.toUnsignedInt(packet[IPV4_TTL_OFFSET]));
     }
 
-    private static Heard heardV6(Datagram datagram) {
+    private static Packet parseV6(Datagram datagram) {
         byte[] info = datagram.control(IPPROTO_IPV6, IPV6_PKTINFO);
         IpAddress destination =
                 info.length < IPV6_BYTES
                         ? IpAddress.v6(0, 0)
                         : IpAddress.ofBytes(Arrays.copyOf(info, IPV6_BYTES));
-        return new Heard(
+        return new Packet(
                 datagram.bytes(),
                 datagram.senderIp(),
                 destination,
@@ -224,7 +224,7 @@ final class AdvertSocket implements Closeable {
 
     @Override
     public void close() {
-        hearing.close();
-        speaking.close();
+        receiver.close();
+        sender.close();
     }
 }

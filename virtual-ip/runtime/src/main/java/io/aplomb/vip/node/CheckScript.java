@@ -50,10 +50,10 @@ final class CheckScript implements Runnable {
                             outcome.text());
                     listener.accept(result.status());
                 }
-                long restNs = script.intervalNs() - (System.nanoTime() - startNs);
-                TimeUnit.NANOSECONDS.sleep(Math.max(0, restNs));
+                long remainingNs = script.intervalNs() - (System.nanoTime() - startNs);
+                TimeUnit.NANOSECONDS.sleep(Math.max(0, remainingNs));
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.vip.node;
 
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.router.RouterStatus;
 import io.aplomb.vip.vrrp.router.State;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record HandOver(Result result, String successor, long tookNs) {
             case MASTER -> Optional.of(new HandOver(Result.NOBODY, "", tookNs));
             case FAULT, INITIALIZE -> Optional.of(new HandOver(Result.FAULT, "", tookNs));
             case BACKUP ->
-                    now.filter(status -> mastersHeard(status) > mastersHeard(before))
+                    now.filter(status -> masterAdvertsReceived(status) > masterAdvertsReceived(before))
                             .map(
                                     status ->
                                             new HandOver(
@@ -37,8 +37,8 @@ public record HandOver(Result result, String successor, long tookNs) {
         };
     }
 
-    private static long mastersHeard(RouterStatus status) {
-        return status.counts().getOrDefault(Count.ADVERTS_RECEIVED, 0L)
-                - status.counts().getOrDefault(Count.RESIGNATIONS_RECEIVED, 0L);
+    private static long masterAdvertsReceived(RouterStatus status) {
+        return status.counts().getOrDefault(RouterCounter.ADVERTS_RECEIVED, 0L)
+                - status.counts().getOrDefault(RouterCounter.RESIGNATIONS_RECEIVED, 0L);
     }
 }

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Virtual addresses that this process has added to interfaces. Three mechanisms prevent a dead or hung process from leaving one behind: the {@link Guard} removes it when the process dies, the kernel removes it unless its lifetime is renewed, and the next start removes all addresses marked with {@link #PROTOCOL}. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
+/** Virtual addresses that this process has added to interfaces. Three mechanisms prevent a dead or hung process from leaving one behind: the {@link AddressCleanupProcess} removes it when the process dies, the kernel removes it unless its lifetime is renewed, and the next start removes all addresses marked with {@link #PROTOCOL}. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
 final class HeldAddresses implements Closeable {
 
     /** IFA_PROTO value that marks Aplomb's addresses. The kernel does not interpret it. */
     static final int PROTOCOL = 0xba;
 
     private final Network network;
-    private final Guard guard;
+    private final AddressCleanupProcess cleanup;
     private final Map<InterfaceAddress, Held> held = new LinkedHashMap<>();
 
     /** Settings of a held address. @param setNs the time at which its preferred lifetime started */
     private record Held(String device, AddressOptions options, long lifetimeS, long setNs) {
 
         /** Returns the options with the remaining preferred lifetime, which a renewal does not restart. */
-        AddressOptions now() {
+        AddressOptions currentOptions() {
             if (options.preferredS() == AddressOptions.FOREVER) {
                 return options;
             }
@@ -35,9 +35,9 @@ final class HeldAddresses implements Closeable {
         }
     }
 
-    HeldAddresses(Network network, Guard guard) {
+    HeldAddresses(Network network, AddressCleanupProcess cleanup) {
         this.network = network;
-        this.guard = guard;
+        this.cleanup = cleanup;
     }
 
     /** Removes addresses left by a predecessor that could not clean up. */
@@ -66,23 +66,23 @@ final class HeldAddresses implements Closeable {
         if (former == null) {
             // Register first: a crash between the two calls then causes a harmless removal instead
             // of a leftover.
-            guard.holds(address, options.peer(), device);
+            cleanup.register(address, options.peer(), device);
         } else if (former.options().equals(options)) {
             setNs = former.setNs();
         } else {
             network.removeAddress(key);
-            guard.released(address, former.options().peer(), device);
-            guard.holds(address, options.peer(), device);
+            cleanup.unregister(address, former.options().peer(), device);
+            cleanup.register(address, options.peer(), device);
         }
         Held next = new Held(device, options, lifetimeS, setNs);
-        network.setAddress(key, next.now(), lifetimeS);
+        network.setAddress(key, next.currentOptions(), lifetimeS);
         held.put(key, next);
     }
 
     /** Unregisters an address from the cleanup process after {@link #add} failed. */
-    void forget(int linkIndex, String device, HostAddress address, AddressOptions options) {
+    void discardFailed(int linkIndex, String device, HostAddress address, AddressOptions options) {
         if (!held.containsKey(new InterfaceAddress(linkIndex, address, PROTOCOL))) {
-            guard.released(address, options.peer(), device);
+            cleanup.unregister(address, options.peer(), device);
         }
     }
 
@@ -90,18 +90,18 @@ final class HeldAddresses implements Closeable {
     void remove(int linkIndex, HostAddress address) throws SystemCallException {
         InterfaceAddress key = new InterfaceAddress(linkIndex, address, PROTOCOL);
         network.removeAddress(key);
-        Held was = held.remove(key);
-        if (was != null) {
-            guard.released(address, was.options().peer(), was.device());
+        Held removed = held.remove(key);
+        if (removed != null) {
+            cleanup.unregister(address, removed.options().peer(), removed.device());
         }
     }
 
     /** Renews all lifetimes, which also restores addresses that were removed externally. */
     void renew() throws SystemCallException {
         for (Map.Entry<InterfaceAddress, Held> entry : held.entrySet()) {
-            Held how = entry.getValue();
-            if (how.lifetimeS() > 0) {
-                network.setAddress(entry.getKey(), how.now(), how.lifetimeS());
+            Held settings = entry.getValue();
+            if (settings.lifetimeS() > 0) {
+                network.setAddress(entry.getKey(), settings.currentOptions(), settings.lifetimeS());
             }
         }
     }
@@ -112,11 +112,11 @@ final class HeldAddresses implements Closeable {
         for (InterfaceAddress address : List.copyOf(held.keySet())) {
             try {
                 remove(address.linkIndex(), address.address());
-            } catch (SystemCallException refused) {
+            } catch (SystemCallException e) {
                 // The kernel removes the address when its lifetime expires.
                 held.remove(address);
             }
         }
-        guard.close();
+        cleanup.close();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Virtual routes that this process has installed, by owner. The {@link Guard} removes them when the process dies, and the next start also removes all routes marked with {@link #PROTOCOL}. IPv4 routes have no lifetime, so a hung process keeps those that do not depend on its addresses. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
+/** Virtual routes that this process has installed, by owner. The {@link AddressCleanupProcess} removes them when the process dies, and the next start also removes all routes marked with {@link #PROTOCOL}. IPv4 routes have no lifetime, so a hung process keeps those that do not depend on its addresses. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
 final class HeldRoutes implements Closeable {
 
     /** rtm_protocol value ({@code proto} in ip-route(8)) that marks Aplomb's routes. Neither {@code rtnetlink.h} nor a routing daemon uses it, whereas the value of {@link HeldAddresses} would mean BGP here. */
@@ -21,31 +21,31 @@ final class HeldRoutes implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldRoutes.class);
 
     private final Routes routes;
-    private final Guard guard;
+    private final AddressCleanupProcess cleanup;
     private final Map<String, List<Held>> byOwner = new HashMap<>();
 
     /** Desired route. @param append whether to add it after other routes to the same destination @param tracked whether to restore it if it is removed externally */
-    record Wanted(Route route, boolean append, boolean tracked) {}
+    record DesiredRoute(Route route, boolean append, boolean tracked) {}
 
     /** Desired route with its installation state. */
     private static final class Held {
-        private final Wanted wanted;
-        private boolean there;
-        private boolean complained;
+        private final DesiredRoute wanted;
+        private boolean installed;
+        private boolean errorLogged;
 
-        Held(Wanted wanted) {
+        Held(DesiredRoute wanted) {
             this.wanted = wanted;
         }
     }
 
-    HeldRoutes(Routes routes, Guard guard) {
+    HeldRoutes(Routes routes, AddressCleanupProcess cleanup) {
         this.routes = routes;
-        this.guard = guard;
+        this.cleanup = cleanup;
     }
 
     /** Removes routes left by a predecessor that could not clean up. */
     List<RouteKey> removeLeftovers() throws SystemCallException {
-        List<RouteKey> left = routes.of(PROTOCOL);
+        List<RouteKey> left = routes.list(PROTOCOL);
         for (RouteKey key : left) {
             routes.remove(key);
         }
@@ -53,7 +53,7 @@ final class HeldRoutes implements Closeable {
     }
 
     /** Replaces an owner's routes, leaving unchanged ones in place. */
-    void set(String owner, List<Wanted> wanted) {
+    void set(String owner, List<DesiredRoute> wanted) {
         List<Held> before = byOwner.getOrDefault(owner, List.of());
         List<Held> now = new ArrayList<>();
         for (Held held : before) {
@@ -63,7 +63,7 @@ final class HeldRoutes implements Closeable {
                 remove(owner, held);
             }
         }
-        for (Wanted each : wanted) {
+        for (DesiredRoute each : wanted) {
             if (now.stream().noneMatch(held -> held.wanted.equals(each))) {
                 Held held = new Held(each);
                 now.add(held);
@@ -80,50 +80,50 @@ final class HeldRoutes implements Closeable {
     private void add(String owner, Held held) {
         Route route = held.wanted.route();
         try {
-            if (!held.there) {
-                guard.holds(route.key());
+            if (!held.installed) {
+                cleanup.register(route.key());
             }
             boolean added = routes.add(route, held.wanted.append());
-            if (added && held.there) {
+            if (added && held.installed) {
                 LOG.warn("{}: the route {} was gone; set again", owner, route.key());
             }
-            held.there = true;
-            held.complained = false;
-        } catch (SystemCallException refused) {
-            if (!held.complained) {
-                LOG.error("{}: cannot set {}: {}", owner, route.key(), refused.getMessage());
+            held.installed = true;
+            held.errorLogged = false;
+        } catch (SystemCallException e) {
+            if (!held.errorLogged) {
+                LOG.error("{}: cannot set {}: {}", owner, route.key(), e.getMessage());
             }
-            held.complained = true;
-            forget(held);
+            held.errorLogged = true;
+            markRemoved(held);
         }
     }
 
     private void remove(String owner, Held held) {
-        if (!held.there) {
+        if (!held.installed) {
             return;
         }
         Route route = held.wanted.route();
         try {
             routes.remove(route);
-        } catch (SystemCallException refused) {
-            LOG.error("{}: cannot remove {}: {}", owner, route.key(), refused.getMessage());
+        } catch (SystemCallException e) {
+            LOG.error("{}: cannot remove {}: {}", owner, route.key(), e.getMessage());
         }
-        forget(held);
+        markRemoved(held);
     }
 
-    private void forget(Held held) {
-        held.there = false;
-        guard.released(held.wanted.route().key());
+    private void markRemoved(Held held) {
+        held.installed = false;
+        cleanup.unregister(held.wanted.route().key());
     }
 
     /** Handles a route deletion event by restoring the route if it is tracked. */
-    void gone(RouteKey told) {
+    void onRouteDeleted(RouteKey deleted) {
         byOwner.forEach(
                 (owner, all) -> {
                     for (Held held : all) {
-                        if (held.there
+                        if (held.installed
                                 && held.wanted.tracked()
-                                && held.wanted.route().key().isToldAs(told)) {
+                                && held.wanted.route().key().matches(deleted)) {
                             add(owner, held);
                         }
                     }
@@ -135,7 +135,7 @@ final class HeldRoutes implements Closeable {
         byOwner.forEach(
                 (owner, all) -> {
                     for (Held held : all) {
-                        if (held.wanted.tracked() || !held.there) {
+                        if (held.wanted.tracked() || !held.installed) {
                             add(owner, held);
                         }
                     }

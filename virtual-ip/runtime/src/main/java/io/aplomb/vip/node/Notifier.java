@@ -25,32 +25,32 @@ final class Notifier implements Closeable {
     private static final long SCRIPT_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** Total time for the queued scripts at shutdown. After that, the running one is killed and the rest are skipped. */
-    private static final long STOP_PATIENCE_S = 60;
+    private static final long STOP_TIMEOUT_S = 60;
 
-    private static final long KILL_PATIENCE_S = 1;
+    private static final long KILL_TIMEOUT_S = 1;
 
     private ScriptRunner runner;
     private List<NotifyPipe> pipes = List.of();
     private final Mailer mailer;
-    private final StateLetters letters = new StateLetters();
-    private boolean lettersOnFaults;
-    private final ExecutorService order =
+    private final StateChangeMails mails = new StateChangeMails();
+    private boolean mailOnFaults;
+    private final ExecutorService executor =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("vrrp-notify").factory());
 
     Notifier(ScriptRunner runner, GlobalDefinitions global) {
         this.runner = runner;
         this.mailer = new Mailer(global);
-        become(runner, global);
+        reconfigure(runner, global);
     }
 
     /** Applies a new configuration to subsequent notifications. Queued ones use the old configuration. */
-    void become(ScriptRunner nextRunner, GlobalDefinitions global) {
-        mailer.become(global);
-        order.execute(
+    void reconfigure(ScriptRunner nextRunner, GlobalDefinitions global) {
+        mailer.reconfigure(global);
+        executor.execute(
                 () -> {
                     List<NotifyPipe> former = pipes;
                     runner = nextRunner;
-                    lettersOnFaults = global.mail().alertFaults();
+                    mailOnFaults = global.mail().alertFaults();
                     pipes =
                             Stream.of(global.notifyFifo(), global.vrrpNotifyFifo())
                                     .filter(Objects::nonNull)
@@ -78,37 +78,37 @@ final class Notifier implements Closeable {
                     case FAULT -> notifications.fault();
                     case INITIALIZE -> null;
                 };
-        tell(subject, name, state.name(), priority, script, notifications.any());
+        enqueue(subject, name, state.name(), priority, script, notifications.any());
         if (notifications.mail()) {
-            order.execute(
+            executor.execute(
                     () ->
-                            letters.on(subject, name, state, lettersOnFaults)
+                            mails.on(subject, name, state, mailOnFaults)
                                     .ifPresent(mailer::send));
         }
     }
 
     /** Reports that a router or group stopped. */
     void stopped(Subject subject, String name, int priority, Notifications notifications) {
-        tell(subject, name, "STOP", priority, notifications.stop(), notifications.any());
+        enqueue(subject, name, "STOP", priority, notifications.stop(), notifications.any());
     }
 
     /** Reports that a reload removed a router or group. */
     void deleted(Subject subject, String name, int priority, Notifications notifications) {
         if (notifications.deletedAsState()) {
-            tell(subject, name, "DELETED", priority, notifications.deleted(), notifications.any());
+            enqueue(subject, name, "DELETED", priority, notifications.deleted(), notifications.any());
         } else {
             entered(subject, name, State.FAULT, priority, notifications);
         }
     }
 
     /** Writes the unchanged state to the FIFOs only, for {@code fifo_write_vrrp_states_on_reload}. */
-    void stillIn(Subject subject, String name, State state, int priority) {
-        tell(subject, name, state.name(), priority, null, null);
+    void writeState(Subject subject, String name, State state, int priority) {
+        enqueue(subject, name, state.name(), priority, null, null);
     }
 
     /** Reports that a Master received a lower-priority advert. */
     void lowerMasterSeen(String name, int priority, Notifications notifications) {
-        tell(
+        enqueue(
                 Subject.INSTANCE,
                 name,
                 "MASTER_RX_LOWER_PRI",
@@ -120,18 +120,18 @@ final class Notifier implements Closeable {
     /** Writes a change of the effective priority to the FIFOs, if enabled. */
     void priorityChanged(String name, State state, int priority, Notifications notifications) {
         if (notifications.priorityChanges()) {
-            tell(Subject.INSTANCE, name, state.name() + "_PRIORITY", priority, null, null);
+            enqueue(Subject.INSTANCE, name, state.name() + "_PRIORITY", priority, null, null);
         }
     }
 
-    private void tell(
+    private void enqueue(
             Subject subject,
             String name,
             String state,
             int priority,
             @Nullable Script ofState,
             @Nullable Script any) {
-        order.execute(
+        executor.execute(
                 () -> {
                     String line = "%s \"%s\" %s %d%n".formatted(subject, name, state, priority);
                     pipes.forEach(pipe -> pipe.write(line));
@@ -150,7 +150,7 @@ final class Notifier implements Closeable {
             if (!outcome.isSuccess()) {
                 LOG.warn("notify script {}: {}", script.text(), outcome.text());
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -158,14 +158,14 @@ final class Notifier implements Closeable {
     /** Waits a limited time for pending notifications. */
     @Override
     public void close() {
-        order.shutdown();
+        executor.shutdown();
         try {
-            if (!order.awaitTermination(STOP_PATIENCE_S, TimeUnit.SECONDS)) {
-                int waiting = order.shutdownNow().size();
+            if (!executor.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
+                int waiting = executor.shutdownNow().size();
                 LOG.warn("a notify script took too long; {} notifications were skipped", waiting);
-                boolean _ = order.awaitTermination(KILL_PATIENCE_S, TimeUnit.SECONDS);
+                boolean _ = executor.awaitTermination(KILL_TIMEOUT_S, TimeUnit.SECONDS);
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         pipes.forEach(NotifyPipe::close);

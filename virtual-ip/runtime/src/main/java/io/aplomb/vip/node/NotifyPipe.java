@@ -35,8 +35,8 @@ public final class NotifyPipe implements Closeable {
         try {
             make(configured);
             return Optional.of(new NotifyPipe(path, Descriptors.openPipe(path)));
-        } catch (IOException refused) {
-            LOG.warn("{}: notify_fifo: {}", configured.position(), refused.getMessage());
+        } catch (IOException e) {
+            LOG.warn("{}: notify_fifo: {}", configured.position(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -70,7 +70,7 @@ public final class NotifyPipe implements Closeable {
     public void close() {
         try {
             Descriptors.close(fd);
-        } catch (SystemCallException gone) {
+        } catch (SystemCallException ignored) {
             // close(2) releases the descriptor even if it reports an error.
             return;
         }

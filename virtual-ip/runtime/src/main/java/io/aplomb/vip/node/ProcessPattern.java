@@ -10,21 +10,21 @@ import java.util.List;
 final class ProcessPattern {
 
     /** The kernel's limit on process name length (TASK_COMM_LEN without the NUL). */
-    private static final int NAME_OCTETS = 15;
+    private static final int NAME_BYTES = 15;
 
     private final TrackProcess wanted;
     private final String name;
 
     ProcessPattern(TrackProcess wanted) {
         this.wanted = wanted;
-        this.name = cut(wanted.command());
+        this.name = truncate(wanted.command());
     }
 
-    private static String cut(String name) {
-        byte[] octets = name.getBytes(StandardCharsets.UTF_8);
-        return octets.length <= NAME_OCTETS
+    private static String truncate(String name) {
+        byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+        return bytes.length <= NAME_BYTES
                 ? name
-                : new String(Arrays.copyOf(octets, NAME_OCTETS), StandardCharsets.UTF_8);
+                : new String(Arrays.copyOf(bytes, NAME_BYTES), StandardCharsets.UTF_8);
     }
 
     boolean matches(RunningProcess process) {
@@ -37,22 +37,22 @@ final class ProcessPattern {
                 && parametersMatch(line.subList(1, line.size()));
     }
 
-    private boolean parametersMatch(List<String> given) {
+    private boolean parametersMatch(List<String> actual) {
         List<String> configured = wanted.parameters();
         return switch (wanted.parameterMatch()) {
             case NONE -> true;
-            case EXACT -> given.equals(configured);
-            case PARTIAL -> startsWith(given, configured);
+            case EXACT -> actual.equals(configured);
+            case PARTIAL -> startsWith(actual, configured);
             case INITIAL -> {
                 int last = configured.size() - 1;
-                yield given.size() > last
-                        && startsWith(given, configured.subList(0, last))
-                        && given.get(last).startsWith(configured.get(last));
+                yield actual.size() > last
+                        && startsWith(actual, configured.subList(0, last))
+                        && actual.get(last).startsWith(configured.get(last));
             }
         };
     }
 
-    private static boolean startsWith(List<String> given, List<String> begin) {
-        return given.size() >= begin.size() && given.subList(0, begin.size()).equals(begin);
+    private static boolean startsWith(List<String> actual, List<String> prefix) {
+        return actual.size() >= prefix.size() && actual.subList(0, prefix.size()).equals(prefix);
     }
 }

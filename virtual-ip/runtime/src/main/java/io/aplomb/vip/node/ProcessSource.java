@@ -13,7 +13,7 @@ interface ProcessSource extends Closeable {
     List<Integer> descriptors();
 
     /** Returns the maximum time to poll before calling {@link #take}, in nanoseconds. */
-    long patienceNs();
+    long timeoutNs();
 
     /** Returns the new events, without blocking. */
     List<ProcessEvent> take() throws IOException;

@@ -5,7 +5,7 @@ import io.aplomb.linux.netlink.Route;
 import io.aplomb.linux.netlink.RouteKey;
 import io.aplomb.vip.model.AddressScope;
 import io.aplomb.vip.model.VirtualRoute;
-import io.aplomb.vip.node.HeldRoutes.Wanted;
+import io.aplomb.vip.node.HeldRoutes.DesiredRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +18,12 @@ final class RoutePlan {
     private RoutePlan() {}
 
     /** Returns the routes whose interfaces exist. The others are added when their interfaces appear. @param own the instance's interface, or null if it does not exist @param links all interfaces by name */
-    static List<Wanted> of(
+    static List<DesiredRoute> of(
             List<VirtualRoute> configured, @Nullable Link own, Map<String, Link> links) {
-        List<Wanted> wanted = new ArrayList<>();
+        List<DesiredRoute> wanted = new ArrayList<>();
         for (VirtualRoute route : configured) {
             route(route, own, links)
-                    .map(each -> new Wanted(each, route.append(), route.tracked()))
+                    .map(each -> new DesiredRoute(each, route.append(), route.tracked()))
                     .ifPresent(wanted::add);
         }
         return wanted;
@@ -33,12 +33,12 @@ final class RoutePlan {
             VirtualRoute configured, @Nullable Link own, Map<String, Link> links) {
         List<Route.Hop> hops = new ArrayList<>();
         for (VirtualRoute.Hop hop : configured.hops()) {
-            boolean free = hop.interfaceName() == null && hop.gateway() != null;
+            boolean kernelChoosesLink = hop.interfaceName() == null && hop.gateway() != null;
             Link link = hop.interfaceName() == null ? own : links.get(hop.interfaceName());
-            if (!free && link == null) {
+            if (!kernelChoosesLink && link == null) {
                 return Optional.empty();
             }
-            int index = free || link == null ? 0 : link.index();
+            int index = kernelChoosesLink || link == null ? 0 : link.index();
             hops.add(new Route.Hop(hop.gateway(), index, hop.weight(), hop.onLink()));
         }
         RouteKey key =

@@ -8,8 +8,8 @@ import io.aplomb.vip.model.Track;
 import io.aplomb.vip.model.Tracking;
 import io.aplomb.vip.model.Transport;
 import io.aplomb.vip.model.VrrpConfig;
-import io.aplomb.vip.vrrp.router.Announcing;
-import io.aplomb.vip.vrrp.router.Election;
+import io.aplomb.vip.vrrp.router.GarpOptions;
+import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
 import io.aplomb.vip.vrrp.router.WireOptions;
@@ -52,9 +52,9 @@ final class RouterConfigs {
                 tracked(config, instance, watchesProxy));
     }
 
-    private static Election election(Instance instance) {
+    private static ElectionOptions election(Instance instance) {
         Instance.Protocol protocol = instance.protocol();
-        return new Election(
+        return new ElectionOptions(
                 instance.priority(),
                 instance.initialState() == Instance.State.MASTER,
                 instance.preemption().enabled(),
@@ -65,16 +65,16 @@ final class RouterConfigs {
     }
 
     private static WireOptions wire(Instance instance, VrrpVersion version) {
-        WireOptions usual = WireOptions.of(version, instance.v6());
+        WireOptions defaults = WireOptions.of(version, instance.v6());
         int centiseconds = (int) (instance.advertIntervalNs() / NS_PER_CENTISECOND);
         return new WireOptions(
                 version,
                 new AdvertInterval(centiseconds),
                 authentication(instance),
-                usual.sendChecksum(),
-                usual.acceptChecksums(),
+                defaults.sendChecksum(),
+                defaults.acceptChecksums(),
                 delivery(instance.transport()),
-                instance.protocol().checkAddressesOnce() ? AddressCheck.SKIP : usual.addressCheck(),
+                instance.protocol().checkAddressesOnce() ? AddressCheck.SKIP : defaults.addressCheck(),
                 instance.protocol().strict());
     }
 
@@ -103,8 +103,8 @@ final class RouterConfigs {
         };
     }
 
-    private static Announcing announcing(Announcements configured) {
-        return new Announcing(
+    private static GarpOptions announcing(Announcements configured) {
+        return new GarpOptions(
                 configured.masterRepeat(),
                 configured.masterDelayNs(),
                 configured.lowerPriorityRepeat(),
@@ -156,7 +156,7 @@ final class RouterConfigs {
     }
 
     /** Returns the item names of everything tracked except interfaces. */
-    static List<String> watchedItems(VrrpConfig config) {
+    static List<String> trackedItemNames(VrrpConfig config) {
         List<String> items = new ArrayList<>(List.of(PROXY));
         config.scripts().forEach(each -> items.add(itemName(TrackedItem.Kind.SCRIPT, each.name())));
         config.trackFiles()

@@ -24,39 +24,39 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Set of running routers and sync groups. Dispatches events to the right state machine and passes the resulting effects to {@link Effects}. A {@link RouterPlan} is applied in two steps, {@link #prepare} and {@link #carryOut}, each followed by a rescan of the network. Confined to the thread of the {@link VrrpNode}. */
+/** Set of running routers and sync groups. Dispatches events to the right state machine and passes the resulting effects to {@link VrrpEffectExecutor}. A {@link RouterPlan} is applied in two steps, {@link #prepare} and {@link #activate}, each followed by a rescan of the network. Confined to the thread of the {@link VrrpNode}. */
 final class Routers {
 
-    private final Map<String, LiveRouter> byName = new LinkedHashMap<>();
-    private final Map<String, LiveGroup> groups = new LinkedHashMap<>();
-    private final Map<String, LiveGroup> groupOf = new LinkedHashMap<>();
+    private final Map<String, RunningRouter> byName = new LinkedHashMap<>();
+    private final Map<String, RunningGroup> groups = new LinkedHashMap<>();
+    private final Map<String, RunningGroup> groupOf = new LinkedHashMap<>();
     private final Map<String, State> formerGroups = new LinkedHashMap<>();
-    private final Map<String, TrackStatus> known = new LinkedHashMap<>();
-    private final Effects effects;
+    private final Map<String, TrackStatus> trackStatuses = new LinkedHashMap<>();
+    private final VrrpEffectExecutor effects;
 
     /** Running sync group with its configuration. */
-    record LiveGroup(SyncGroup config, io.aplomb.vip.vrrp.router.SyncGroup members) {}
+    record RunningGroup(SyncGroup config, io.aplomb.vip.vrrp.router.SyncGroup members) {}
 
-    Routers(Effects effects) {
+    Routers(VrrpEffectExecutor effects) {
         this.effects = effects;
     }
 
-    List<LiveRouter> all() {
+    List<RunningRouter> all() {
         return List.copyOf(byName.values());
     }
 
-    List<LiveGroup> groups() {
+    List<RunningGroup> groups() {
         return List.copyOf(groups.values());
     }
 
     /** Returns the statuses of all tracked items, keyed by {@link RouterConfigs#itemName}. */
-    Map<String, TrackStatus> known() {
-        return Map.copyOf(known);
+    Map<String, TrackStatus> trackStatuses() {
+        return Map.copyOf(trackStatuses);
     }
 
     List<Integer> descriptors() {
         List<Integer> descriptors = new ArrayList<>();
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             router.socket().ifPresent(socket -> descriptors.add(socket.fd()));
         }
         return descriptors;
@@ -65,7 +65,7 @@ final class Routers {
     /** Returns the earliest timer deadline, or {@link Long#MAX_VALUE} if there is none. */
     long nextTimerNs() {
         long next = Long.MAX_VALUE;
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             next = Math.min(next, router.router().nextTimerNs());
         }
         return next;
@@ -76,33 +76,33 @@ final class Routers {
     /** Stops the routers that are not in the plan and creates the new ones without starting them. Dissolves the groups whose members change. */
     void prepare(RouterPlan plan, Network network, long nowNs) {
         formerGroups.clear();
-        for (LiveGroup group : groups()) {
-            if (!plan.keeps(group.config()) || !allContinue(group, plan)) {
+        for (RunningGroup group : groups()) {
+            if (!plan.keeps(group.config()) || !allCanReload(group, plan)) {
                 dissolve(group, plan, nowNs);
             }
         }
-        for (LiveRouter router : all()) {
-            if (!continues(router, plan)) {
+        for (RunningRouter router : all()) {
+            if (!canReload(router, plan)) {
                 retire(router, network, nowNs);
             }
         }
-        Map<String, LiveRouter> former = new LinkedHashMap<>(byName);
+        Map<String, RunningRouter> former = new LinkedHashMap<>(byName);
         byName.clear();
         plan.routers()
                 .forEach((name, next) -> byName.put(name, admit(former.get(name), next, nowNs)));
     }
 
-    private boolean allContinue(LiveGroup group, RouterPlan plan) {
+    private boolean allCanReload(RunningGroup group, RouterPlan plan) {
         return group.config().members().stream()
-                .allMatch(member -> continues(Objects.requireNonNull(byName.get(member)), plan));
+                .allMatch(member -> canReload(Objects.requireNonNull(byName.get(member)), plan));
     }
 
-    private static boolean continues(LiveRouter router, RouterPlan plan) {
+    private static boolean canReload(RunningRouter router, RouterPlan plan) {
         RouterPlan.Planned next = plan.routers().get(router.name());
-        return next != null && router.continues(next);
+        return next != null && router.canReloadAs(next);
     }
 
-    private void dissolve(LiveGroup group, RouterPlan plan, long nowNs) {
+    private void dissolve(RunningGroup group, RouterPlan plan, long nowNs) {
         String name = group.config().name();
         formerGroups.put(name, group.members().state());
         group.members().dissolve(nowNs);
@@ -113,7 +113,7 @@ final class Routers {
         }
     }
 
-    private void retire(LiveRouter router, Network network, long nowNs) {
+    private void retire(RunningRouter router, Network network, long nowNs) {
         for (Effect effect : router.router().on(new Event.Shutdown(), nowNs)) {
             if (effect instanceof Effect.NotifyStop(State from, int priority)) {
                 effects.deleted(router, from, priority);
@@ -126,13 +126,13 @@ final class Routers {
         byName.remove(router.name());
     }
 
-    private LiveRouter admit(@Nullable LiveRouter former, RouterPlan.Planned next, long nowNs) {
+    private RunningRouter admit(@Nullable RunningRouter former, RouterPlan.Planned next, long nowNs) {
         if (former != null) {
-            former.become(next.instance());
+            former.reconfigure(next.instance());
             return former;
         }
-        LiveRouter router = new LiveRouter(next);
-        known.forEach(
+        RunningRouter router = new RunningRouter(next);
+        trackStatuses.forEach(
                 (item, status) ->
                         apply(
                                 router,
@@ -141,25 +141,25 @@ final class Routers {
     }
 
     /** Starts the new routers and groups, and reloads the others. */
-    void carryOut(RouterPlan plan, long nowNs) {
+    void activate(RouterPlan plan, long nowNs) {
         for (SyncGroup group : plan.groups()) {
-            LiveGroup former = groups.get(group.name());
-            LiveGroup live =
-                    new LiveGroup(group, former == null ? regroup(group) : former.members());
+            RunningGroup former = groups.get(group.name());
+            RunningGroup live =
+                    new RunningGroup(group, former == null ? regroup(group) : former.members());
             groups.put(group.name(), live);
             group.members().forEach(member -> groupOf.put(member, live));
             apply(live, live.members().start(nowNs));
         }
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             RouterPlan.Planned next = Objects.requireNonNull(plan.routers().get(router.name()));
             if (!groupOf.containsKey(router.name())) {
                 apply(router, router.router().on(new Event.Startup(), nowNs));
             }
             if (!router.router().config().equals(next.config())) {
-                to(router, new Event.Reload(next.config()), nowNs);
+                dispatch(router, new Event.Reload(next.config()), nowNs);
             }
         }
-        known.forEach((item, status) -> toAll(new Event.TrackedChanged(item, status), nowNs));
+        trackStatuses.forEach((item, status) -> dispatchToAll(new Event.TrackedChanged(item, status), nowNs));
         // An address may have moved to another router or changed its label.
         byName.values().forEach(effects::restore);
     }
@@ -174,10 +174,10 @@ final class Routers {
     }
 
     void shutdown(long nowNs) {
-        for (LiveGroup group : groups()) {
+        for (RunningGroup group : groups()) {
             apply(group, group.members().onAll(new Event.Shutdown(), nowNs));
         }
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             if (!groupOf.containsKey(router.name())) {
                 apply(router, router.router().on(new Event.Shutdown(), nowNs));
             }
@@ -185,35 +185,35 @@ final class Routers {
     }
 
     /** Writes all current states to the FIFOs. */
-    void tellStates() {
-        byName.values().forEach(effects::tellState);
-        for (LiveGroup group : groups()) {
-            effects.tellState(group.config(), group.members().state());
+    void writeStates() {
+        byName.values().forEach(effects::writeState);
+        for (RunningGroup group : groups()) {
+            effects.writeState(group.config(), group.members().state());
         }
     }
 
     // Events.
 
     /** Records the status of a tracked item. */
-    void tracked(String item, TrackStatus status, long nowNs) {
-        if (!status.equals(known.put(item, status))) {
-            toAll(new Event.TrackedChanged(item, status), nowNs);
+    void onTrackChanged(String item, TrackStatus status, long nowNs) {
+        if (!status.equals(trackStatuses.put(item, status))) {
+            dispatchToAll(new Event.TrackedChanged(item, status), nowNs);
         }
     }
 
     /** Forgets the statuses of items that are not listed, except interfaces. */
     void retain(List<String> items) {
-        known.keySet().removeIf(item -> !RouterConfigs.isInterface(item) && !items.contains(item));
+        trackStatuses.keySet().removeIf(item -> !RouterConfigs.isInterface(item) && !items.contains(item));
     }
 
     /** Makes a Master hand over, together with its sync group. @return its status before the handover, or empty if it does not exist or is not Master */
     Optional<RouterStatus> handOver(String name, long nowNs) {
-        LiveRouter router = byName.get(name);
+        RunningRouter router = byName.get(name);
         if (router == null || router.router().state() != State.MASTER) {
             return Optional.empty();
         }
         RouterStatus before = router.router().status();
-        LiveGroup group = groupOf.get(name);
+        RunningGroup group = groupOf.get(name);
         if (group == null) {
             apply(router, router.router().on(new Event.HandOver(), nowNs));
         } else {
@@ -228,12 +228,12 @@ final class Routers {
     }
 
     /** Sends an event to all routers. */
-    private void toAll(Event event, long nowNs) {
-        byName.values().forEach(router -> to(router, event, nowNs));
+    private void dispatchToAll(Event event, long nowNs) {
+        byName.values().forEach(router -> dispatch(router, event, nowNs));
     }
 
-    private void to(LiveRouter router, Event event, long nowNs) {
-        LiveGroup group = groupOf.get(router.name());
+    private void dispatch(RunningRouter router, Event event, long nowNs) {
+        RunningGroup group = groupOf.get(router.name());
         if (group == null) {
             apply(router, router.router().on(event, nowNs));
         } else {
@@ -241,13 +241,13 @@ final class Routers {
         }
     }
 
-    private void apply(LiveRouter router, List<Effect> answers) {
-        answers.forEach(effect -> effects.apply(router, effect));
+    private void apply(RunningRouter router, List<Effect> results) {
+        results.forEach(effect -> effects.apply(router, effect));
     }
 
-    private void apply(LiveGroup group, List<GroupEffect> answers) {
-        for (GroupEffect answer : answers) {
-            switch (answer) {
+    private void apply(RunningGroup group, List<GroupEffect> results) {
+        for (GroupEffect result : results) {
+            switch (result) {
                 case GroupEffect.OfMember(String member, Effect effect) ->
                         effects.apply(Objects.requireNonNull(byName.get(member)), effect);
                 case GroupEffect.Notify(var _, var to) -> effects.groupEntered(group.config(), to);
@@ -258,13 +258,13 @@ final class Routers {
 
     /** Processes the pending adverts on the ready descriptors. */
     void receive(List<Integer> ready, long nowNs) throws SystemCallException {
-        for (LiveRouter router : byName.values()) {
-            boolean waits =
+        for (RunningRouter router : byName.values()) {
+            boolean pending =
                     router.socket().filter(socket -> ready.contains(socket.fd())).isPresent();
-            Optional<LiveRouter.Heard> next = waits ? router.receive() : Optional.empty();
+            Optional<RunningRouter.ReceivedAdvert> next = pending ? router.receive() : Optional.empty();
             while (next.isPresent()) {
-                LiveRouter.Heard heard = next.get();
-                to(router, new Event.AdvertReceived(heard.advert(), heard.sender(), nowNs), nowNs);
+                RunningRouter.ReceivedAdvert received = next.get();
+                dispatch(router, new Event.AdvertReceived(received.advert(), received.sender(), nowNs), nowNs);
                 next = router.receive();
             }
         }
@@ -272,11 +272,11 @@ final class Routers {
 
     /** Fires the timers that are due. */
     void expire(long nowNs) {
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             if (router.router().nextTimerNs() <= nowNs) {
                 // The state machine ignores the timers that are not due.
                 for (Timer timer : Timer.values()) {
-                    to(router, new Event.TimerExpired(timer), nowNs);
+                    dispatch(router, new Event.TimerExpired(timer), nowNs);
                 }
             }
         }
@@ -287,8 +287,8 @@ final class Routers {
     /** Creates missing virtual MAC interfaces, and returns whether any was created. */
     boolean ensureVirtualLinks(Network network, List<Link> links) {
         boolean made = false;
-        for (LiveRouter router : byName.values()) {
-            router.look(links);
+        for (RunningRouter router : byName.values()) {
+            router.updateLinks(links);
             made |= router.ensureVirtualLink(network, links);
         }
         return made;
@@ -299,25 +299,25 @@ final class Routers {
     }
 
     /** Updates all routers from the current interfaces and addresses. */
-    void look(List<Link> links, List<InterfaceAddress> addresses, long nowNs) {
-        for (LiveRouter router : byName.values()) {
-            router.look(links);
+    void updateNetwork(List<Link> links, List<InterfaceAddress> addresses, long nowNs) {
+        for (RunningRouter router : byName.values()) {
+            router.updateLinks(links);
             @Nullable IpAddress source = router.source(addresses);
-            router.speakFrom(source);
-            boolean speaks = router.socket().isPresent();
-            to(router, new Event.LinkChanged(router.isUp()), nowNs);
-            to(router, new Event.SourceChanged(speaks ? source : null), nowNs);
+            router.bindSource(source);
+            boolean hasSocket = router.socket().isPresent();
+            dispatch(router, new Event.LinkChanged(router.isUp()), nowNs);
+            dispatch(router, new Event.SourceChanged(hasSocket ? source : null), nowNs);
             effects.routes(router);
         }
         trackInterfaces(links, nowNs);
     }
 
     private void trackInterfaces(List<Link> links, long nowNs) {
-        for (LiveRouter router : byName.values()) {
+        for (RunningRouter router : byName.values()) {
             for (TrackedItem item : router.router().config().tracked()) {
                 if (item.kind() == TrackedItem.Kind.INTERFACE) {
                     boolean up = links.stream().anyMatch(link -> isUp(link, item.name()));
-                    tracked(item.name(), TrackStatus.of(up), nowNs);
+                    onTrackChanged(item.name(), TrackStatus.of(up), nowNs);
                 }
             }
         }
@@ -329,11 +329,11 @@ final class Routers {
     }
 
     /** Reports that a held address was removed externally. */
-    void lost(VirtualAddress address, long nowNs) {
-        toAll(new Event.AddressesLost(List.of(address)), nowNs);
+    void onAddressLost(VirtualAddress address, long nowNs) {
+        dispatchToAll(new Event.AddressesLost(List.of(address)), nowNs);
     }
 
     void close() {
-        byName.values().forEach(LiveRouter::close);
+        byName.values().forEach(RunningRouter::close);
     }
 }

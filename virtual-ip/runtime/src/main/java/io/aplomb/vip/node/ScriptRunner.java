@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** Runner for configured scripts. Executes each directly, without a shell, as its configured user, and discards its output as keepalived does. Thread-safe; each call blocks its own thread. */
 public final class ScriptRunner {
 
-    private final ScriptRules rules;
+    private final ScriptPolicy rules;
 
     /** Cache of user lookups, so that an unavailable directory server does not make checks fail. */
-    private final Map<Script, Optional<ScriptRules.Identity>> identities =
+    private final Map<Script, Optional<ScriptPolicy.Identity>> identities =
             new ConcurrentHashMap<>();
 
     /** Creates a runner. @param defaultUser the user for scripts that specify none; if null, {@code keepalived_script} if that user exists, otherwise this process's user @param security whether to refuse to run scripts as root that other users can modify */
     public ScriptRunner(@Nullable ScriptUser defaultUser, boolean security) {
-        this.rules = new ScriptRules(defaultUser, security);
+        this.rules = new ScriptPolicy(defaultUser, security);
     }
 
     /** Result of a run. */
@@ -34,7 +34,7 @@ public final class ScriptRunner {
         String text();
 
         /** The script exited. */
-        record Ended(int status) implements Outcome {
+        record Exited(int status) implements Outcome {
             @Override
             public boolean isSuccess() {
                 return status == 0;
@@ -79,12 +79,12 @@ public final class ScriptRunner {
         Process process;
         try {
             process = start(script, moreArguments);
-        } catch (IOException refused) {
-            return new Outcome.NotStarted(String.valueOf(refused.getMessage()));
+        } catch (IOException e) {
+            return new Outcome.NotStarted(String.valueOf(e.getMessage()));
         }
         try {
             if (process.waitFor(limitNs, TimeUnit.NANOSECONDS)) {
-                return new Outcome.Ended(process.exitValue());
+                return new Outcome.Exited(process.exitValue());
             }
             return new Outcome.TimedOut(limitNs);
         } finally {
@@ -96,25 +96,25 @@ public final class ScriptRunner {
     }
 
     private Process start(Script script, String... moreArguments) throws IOException {
-        Optional<ScriptRules.Identity> who = identity(script);
-        Optional<String> objection = rules.objection(script, who);
-        if (objection.isPresent()) {
-            throw new IOException(objection.get());
+        Optional<ScriptPolicy.Identity> runAs = identity(script);
+        Optional<String> rejection = rules.rejectionReason(script, runAs);
+        if (rejection.isPresent()) {
+            throw new IOException(rejection.get());
         }
-        List<String> words = new ArrayList<>(who.map(ScriptRunner::become).orElse(List.of()));
-        words.addAll(script.words());
-        words.addAll(List.of(moreArguments));
+        List<String> command = new ArrayList<>(runAs.map(ScriptRunner::switchUserCommand).orElse(List.of()));
+        command.addAll(script.command());
+        command.addAll(List.of(moreArguments));
         ProcessBuilder builder =
-                new ProcessBuilder(words)
+                new ProcessBuilder(command)
                         .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("PATH", ScriptRules.PATH);
+        builder.environment().put("PATH", ScriptPolicy.PATH);
         return builder.start();
     }
 
-    private Optional<ScriptRules.Identity> identity(Script script) throws IOException {
-        Optional<ScriptRules.Identity> known = identities.get(script);
+    private Optional<ScriptPolicy.Identity> identity(Script script) throws IOException {
+        Optional<ScriptPolicy.Identity> known = identities.get(script);
         if (known == null) {
             known = rules.identity(script);
             identities.put(script, known);
@@ -123,13 +123,13 @@ public final class ScriptRunner {
     }
 
     /** Returns the command prefix that switches user. setpriv(1) from util-linux execs the script, so no intermediate process remains. */
-    private static List<String> become(ScriptRules.Identity who) {
-        return who.equals(ScriptRules.Identity.ROOT)
+    private static List<String> switchUserCommand(ScriptPolicy.Identity runAs) {
+        return runAs.equals(ScriptPolicy.Identity.ROOT)
                 ? List.of()
                 : List.of(
                         "setpriv",
-                        "--reuid=" + who.user(),
-                        "--regid=" + who.group(),
+                        "--reuid=" + runAs.user(),
+                        "--regid=" + runAs.group(),
                         "--init-groups",
                         "--");
     }

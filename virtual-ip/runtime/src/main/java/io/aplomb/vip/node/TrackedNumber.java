@@ -12,7 +12,7 @@ final class TrackedNumber {
                     "\\s*([+-]?)(?:0[xX]([0-9a-fA-F]+)|(0[0-7]*)|([1-9][0-9]*)).*", Pattern.DOTALL);
 
     /** A number with more digits cannot fit in an int. */
-    private static final int MOST_DIGITS = 12;
+    private static final int MAX_DIGITS = 12;
 
     private TrackedNumber() {}
 
@@ -26,7 +26,7 @@ final class TrackedNumber {
         int group = matcher.group(2) != null ? 2 : matcher.group(3) != null ? 3 : 4;
         int radix = group == 2 ? 16 : group == 3 ? 8 : 10;
         String digits = matcher.group(group).replaceFirst("^0+(?=.)", "");
-        if (digits.length() > MOST_DIGITS) {
+        if (digits.length() > MAX_DIGITS) {
             return OptionalInt.empty();
         }
         long value = Long.parseLong(digits, radix) * (negative ? -1 : 1);

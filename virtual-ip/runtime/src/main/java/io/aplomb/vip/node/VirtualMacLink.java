@@ -65,8 +65,8 @@ final class VirtualMacLink {
             set("ipv4", base.name(), "arp_ignore", "1");
             set("ipv4", base.name(), "arp_filter", "1");
             return true;
-        } catch (SystemCallException refused) {
-            LOG.error("use_vmac: cannot create {}: {}", name, refused.getMessage());
+        } catch (SystemCallException e) {
+            LOG.error("use_vmac: cannot create {}: {}", name, e.getMessage());
             return false;
         }
     }
@@ -75,8 +75,8 @@ final class VirtualMacLink {
         Path file = Path.of("/proc/sys/net", family, "conf", device, setting);
         try {
             var _ = Files.writeString(file, value);
-        } catch (IOException refused) {
-            LOG.warn("cannot set {} to {}: {}", file, value, refused.getMessage());
+        } catch (IOException e) {
+            LOG.warn("cannot set {} to {}: {}", file, value, e.getMessage());
         }
     }
 
@@ -86,8 +86,8 @@ final class VirtualMacLink {
             if (link.isPresent()) {
                 network.removeLink(link.get().index());
             }
-        } catch (SystemCallException refused) {
-            LOG.error("use_vmac: cannot remove {}: {}", name, refused.getMessage());
+        } catch (SystemCallException e) {
+            LOG.error("use_vmac: cannot remove {}: {}", name, e.getMessage());
         }
     }
 }

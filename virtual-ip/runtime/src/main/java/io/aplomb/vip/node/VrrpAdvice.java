@@ -15,21 +15,21 @@ public final class VrrpAdvice {
     private VrrpAdvice() {}
 
     /** Returns the advice in instance order, without knowledge of the peers' priorities. */
-    public static List<Advice> about(VrrpConfig config) {
-        return about(config, Map.of());
+    public static List<Advice> analyze(VrrpConfig config) {
+        return analyze(config, Map.of());
     }
 
     /** Returns the advice, taking the peers' priorities into account. @param peers priorities by VRID */
-    public static List<Advice> about(VrrpConfig config, Map<Integer, PeerPriorities> peers) {
+    public static List<Advice> analyze(VrrpConfig config, Map<Integer, PeerPriorities> peers) {
         List<Advice> all = new ArrayList<>();
         int autoPriority = config.global().scheduling().maxAutoPriority();
         if (autoPriority > 0) {
-            all.add(WeightAdvice.aboutAutoPriority(autoPriority));
+            all.add(WeightAdvice.forAutoPriority(autoPriority));
         }
         for (Instance instance : config.instances()) {
             // Weights that a group ignores have already been removed from its members.
             all.addAll(
-                    WeightAdvice.about(
+                    WeightAdvice.analyze(
                             RouterConfigs.of(config, instance, false),
                             false,
                             peers.get(instance.virtualRouterId())));

@@ -41,26 +41,26 @@ public final class VrrpNode implements Closeable {
     private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int REAL_TIME_PRIORITY = 50;
-    private static final long STOP_PATIENCE_S = 10;
+    private static final long STOP_TIMEOUT_S = 10;
 
     /** Maximum wait for the result of a handover. Adverts may be 40 s apart, which is too long for a caller. */
-    private static final long HAND_OVER_PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long HAND_OVER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private static final long HAND_OVER_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long HAND_OVER_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Queue<Runnable> told = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Poller poller;
     private final Network network;
     private final NetworkEvents events;
     private final Notifier notifier;
-    private final Effects effects;
-    private final Rehearsal rehearsal;
+    private final VrrpEffectExecutor effects;
+    private final TakeoverWarmup warmup;
     private final Routers routers;
     private final Optional<Path> proxy;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     // Confined to the thread that starts, reloads and closes the node.
-    private Watches watches;
+    private Trackers trackers;
 
     // Confined to the protocol thread.
     private VrrpConfig config;
@@ -73,9 +73,9 @@ public final class VrrpNode implements Closeable {
             Poller poller,
             Network network,
             NetworkEvents events,
-            Holdings holdings,
+            OwnedNetworkState networkState,
             FrameSocket frames,
-            EventSink news)
+            EventSink timeline)
             throws SystemCallException {
         this.config = config;
         this.proxy = proxy;
@@ -85,35 +85,35 @@ public final class VrrpNode implements Closeable {
         ScriptRunner runner =
                 new ScriptRunner(config.global().scriptUser(), config.global().scriptSecurity());
         this.notifier = new Notifier(runner, config.global());
-        this.effects = new Effects(holdings, frames, notifier, new RouterNews(news));
-        this.rehearsal = new Rehearsal(holdings, frames);
+        this.effects = new VrrpEffectExecutor(networkState, frames, notifier, new RouterEventEmitter(timeline));
+        this.warmup = new TakeoverWarmup(networkState, frames);
         this.routers = new Routers(effects);
-        this.watches = watches(config, runner, Map.of());
+        this.trackers = createTrackers(config, runner, Map.of());
     }
 
     /** Creates the trackers. Their results go to the protocol thread until the configuration is replaced. */
-    private Watches watches(VrrpConfig of, ScriptRunner runner, Map<String, TrackStatus> known)
+    private Trackers createTrackers(VrrpConfig of, ScriptRunner runner, Map<String, TrackStatus> known)
             throws SystemCallException {
-        return new Watches(
+        return new Trackers(
                 of,
                 runner,
                 proxy,
                 known,
                 (item, status) ->
-                        tell(
+                        submit(
                                 () -> {
                                     if (of == config) {
-                                        routers.tracked(item, status, now());
+                                        routers.onTrackChanged(item, status, now());
                                     }
                                 }));
     }
 
-    /** Removes what a killed predecessor left and starts all instances. @param proxy the runtime socket of the local {@code aplomb proxy}, if all instances should release their addresses while it is down @param news receives the takeover events @throws IOException a {@link SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks nf_tables; also if processes are tracked and /proc is unavailable */
-    public static VrrpNode start(VrrpConfig config, Optional<Path> proxy, EventSink news)
+    /** Removes what a killed predecessor left and starts all instances. @param proxy the runtime socket of the local {@code aplomb proxy}, if all instances should release their addresses while it is down @param timeline receives the takeover events @throws IOException a {@link SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks nf_tables; also if processes are tracked and /proc is unavailable */
+    public static VrrpNode start(VrrpConfig config, Optional<Path> proxy, EventSink timeline)
             throws IOException {
         RouterPlan plan = RouterPlan.of(config, proxy.isPresent());
         Network network = Network.open();
-        Holdings holdings = Holdings.open(network, config);
+        OwnedNetworkState networkState = OwnedNetworkState.open(network, config);
         VrrpNode node =
                 new VrrpNode(
                         config,
@@ -121,10 +121,10 @@ public final class VrrpNode implements Closeable {
                         Poller.open(),
                         network,
                         NetworkEvents.open(HeldRoutes.PROTOCOL),
-                        holdings,
+                        networkState,
                         FrameSocket.open(),
-                        news);
-        node.watches.start(true);
+                        timeline);
+        node.trackers.start(true);
         Thread _ = Thread.ofPlatform().name("vrrp").start(() -> node.run(plan));
         return node;
     }
@@ -134,22 +134,22 @@ public final class VrrpNode implements Closeable {
         RouterPlan plan = RouterPlan.of(next, proxy.isPresent());
         ScriptRunner runner =
                 new ScriptRunner(next.global().scriptUser(), next.global().scriptSecurity());
-        Map<String, TrackStatus> known = ask(routers::known);
-        Watches nextWatches = watches(next, runner, known);
-        notifier.become(runner, next.global());
-        boolean _ = ask(() -> changed(next, plan));
-        watches.close();
-        watches = nextWatches;
-        watches.start(false);
+        Map<String, TrackStatus> known = callOnProtocolThread(routers::trackStatuses);
+        Trackers nextTrackers = createTrackers(next, runner, known);
+        notifier.reconfigure(runner, next.global());
+        boolean _ = callOnProtocolThread(() -> applyReload(next, plan));
+        trackers.close();
+        trackers = nextTrackers;
+        trackers.start(false);
     }
 
     /** Returns a status snapshot. Waits for the protocol thread and must not be called on it. @throws SystemCallException if the interfaces cannot be listed */
     public NodeReport report() throws SystemCallException {
-        return ask(
+        return callOnProtocolThread(
                 () ->
                         new NodeReport(
                                 config,
-                                routers.all().stream().map(LiveRouter::report).toList(),
+                                routers.all().stream().map(RunningRouter::report).toList(),
                                 routers.groups().stream()
                                         .map(
                                                 group ->
@@ -157,7 +157,7 @@ public final class VrrpNode implements Closeable {
                                                                 group.config(),
                                                                 group.members().state()))
                                         .toList(),
-                                routers.known(),
+                                routers.trackStatuses(),
                                 network.links(),
                                 network.addresses(),
                                 now(),
@@ -166,20 +166,20 @@ public final class VrrpNode implements Closeable {
 
     /** Hands a virtual IP over and waits for the result. The router resigns and stays Backup until another machine takes over or any Backup would have done so. Must not be called on the protocol thread. @return empty if no router of that name is Master here */
     public Optional<HandOver> handOver(String name) throws SystemCallException {
-        long beginNs = now();
-        Optional<RouterStatus> before = ask(() -> routers.handOver(name, now()));
+        long startNs = now();
+        Optional<RouterStatus> before = callOnProtocolThread(() -> routers.handOver(name, now()));
         if (before.isEmpty()) {
             return Optional.empty();
         }
-        while (now() - beginNs < HAND_OVER_PATIENCE_NS && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(HAND_OVER_LOOK_NS);
+        while (now() - startNs < HAND_OVER_TIMEOUT_NS && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(HAND_OVER_POLL_NS);
             Optional<HandOver> result =
-                    HandOver.of(before.get(), ask(() -> routers.status(name)), now() - beginNs);
+                    HandOver.of(before.get(), callOnProtocolThread(() -> routers.status(name)), now() - startNs);
             if (result.isPresent()) {
                 return result;
             }
         }
-        return Optional.of(new HandOver(HandOver.Result.UNKNOWN, "", now() - beginNs));
+        return Optional.of(new HandOver(HandOver.Result.UNKNOWN, "", now() - startNs));
     }
 
     /** Registers a task to run when the node stops, whether on request or after a failure. */
@@ -188,8 +188,8 @@ public final class VrrpNode implements Closeable {
     }
 
     /** Submits a task to the protocol thread. Thread-safe. */
-    private void tell(Runnable what) {
-        told.add(what);
+    private void submit(Runnable task) {
+        tasks.add(task);
         try {
             poller.wake();
         } catch (SystemCallException ended) {
@@ -198,21 +198,21 @@ public final class VrrpNode implements Closeable {
     }
 
     /** Runs a task on the protocol thread and waits for its result. Must be called from another thread. */
-    private <T> T ask(SystemCall<T> question) throws SystemCallException {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        tell(
+    private <T> T callOnProtocolThread(SystemCall<T> task) throws SystemCallException {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        submit(
                 () -> {
                     try {
-                        answer.complete(question.answer());
+                        future.complete(task.call());
                     } catch (SystemCallException | RuntimeException failure) {
-                        answer.completeExceptionally(failure);
+                        future.completeExceptionally(failure);
                     }
                 });
         try {
-            return answer.orTimeout(STOP_PATIENCE_S, TimeUnit.SECONDS).join();
+            return future.orTimeout(STOP_TIMEOUT_S, TimeUnit.SECONDS).join();
         } catch (CompletionException failed) {
-            if (failed.getCause() instanceof SystemCallException refused) {
-                throw refused;
+            if (failed.getCause() instanceof SystemCallException e) {
+                throw e;
             }
             throw failed;
         }
@@ -220,19 +220,19 @@ public final class VrrpNode implements Closeable {
 
     /** Task that may fail with a kernel error. */
     private interface SystemCall<T> {
-        T answer() throws SystemCallException;
+        T call() throws SystemCallException;
     }
 
     private void run(RouterPlan plan) {
         try {
-            takePriority();
+            setRealTimePriority();
             plan.routers().values().stream()
                     .findFirst()
-                    .ifPresent(planned -> rehearsal.takeOver(planned, effects));
-            change(config, plan);
+                    .ifPresent(planned -> warmup.takeOver(planned, effects));
+            applyConfig(config, plan);
             renewAtNs = now() + RENEWAL_NS;
             while (!stopping) {
-                round();
+                pollOnce();
             }
             routers.shutdown(now());
         } catch (SystemCallException | RuntimeException failure) {
@@ -248,10 +248,10 @@ public final class VrrpNode implements Closeable {
     }
 
     /** Applies a reload. A failure partway stops the node, because its state would match neither configuration. */
-    private boolean changed(VrrpConfig next, RouterPlan plan) throws SystemCallException {
+    private boolean applyReload(VrrpConfig next, RouterPlan plan) throws SystemCallException {
         boolean done = false;
         try {
-            change(next, plan);
+            applyConfig(next, plan);
             done = true;
         } finally {
             stopping |= !done;
@@ -260,35 +260,35 @@ public final class VrrpNode implements Closeable {
     }
 
     /** Applies a configuration at startup or on reload. */
-    private void change(VrrpConfig next, RouterPlan plan) throws SystemCallException {
+    private void applyConfig(VrrpConfig next, RouterPlan plan) throws SystemCallException {
         boolean first = next == config;
         boolean priority = !next.global().scheduling().equals(config.global().scheduling());
         config = next;
         if (priority) {
-            takePriority();
+            setRealTimePriority();
         }
-        routers.retain(RouterConfigs.watchedItems(next));
+        routers.retain(RouterConfigs.trackedItemNames(next));
         routers.prepare(plan, network, now());
-        look();
+        rescanNetwork();
         // Apply the initial tracking results before the routers start.
-        hearWhatWasTold();
-        routers.carryOut(plan, now());
-        look();
+        runQueuedTasks();
+        routers.activate(plan, now());
+        rescanNetwork();
         if (!first && next.global().writeStatesOnReload()) {
-            routers.tellStates();
+            routers.writeStates();
         }
     }
 
-    private void takePriority() {
+    private void setRealTimePriority() {
         int configured = config.global().scheduling().realTimePriority();
         try {
             Scheduling.realTime(configured > 0 ? configured : REAL_TIME_PRIORITY);
-        } catch (SystemCallException refused) {
-            LOG.info("no real-time priority: {}; adverts may be late", refused.getMessage());
+        } catch (SystemCallException e) {
+            LOG.info("no real-time priority: {}; adverts may be late", e.getMessage());
         }
     }
 
-    private void round() throws SystemCallException {
+    private void pollOnce() throws SystemCallException {
         List<Integer> descriptors = new ArrayList<>(routers.descriptors());
         descriptors.add(events.fd());
         long dueNs = Math.min(routers.nextTimerNs(), renewAtNs);
@@ -296,9 +296,9 @@ public final class VrrpNode implements Closeable {
         // Process adverts before timers, so that a timely advert prevents a takeover.
         routers.receive(ready, now());
         if (ready.contains(events.fd())) {
-            heardFromKernel(events.take());
+            onNetworkEvents(events.take());
         }
-        hearWhatWasTold();
+        runQueuedTasks();
         routers.expire(now());
         if (now() - renewAtNs >= 0) {
             effects.renew();
@@ -306,13 +306,13 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    private void hearWhatWasTold() {
-        for (Runnable next = told.poll(); next != null; next = told.poll()) {
+    private void runQueuedTasks() {
+        for (Runnable next = tasks.poll(); next != null; next = tasks.poll()) {
             next.run();
         }
     }
 
-    private void heardFromKernel(List<NetworkEvent> reports) throws SystemCallException {
+    private void onNetworkEvents(List<NetworkEvent> reports) throws SystemCallException {
         boolean changed = false;
         for (NetworkEvent report : reports) {
             changed |=
@@ -320,7 +320,7 @@ public final class VrrpNode implements Closeable {
                         case NetworkEvent.AddressSet(InterfaceAddress address) ->
                                 address.protocol() != HeldAddresses.PROTOCOL;
                         case NetworkEvent.AddressGone(InterfaceAddress address) -> {
-                            effects.gone(address).ifPresent(lost -> routers.lost(lost, now()));
+                            effects.heldAddress(address).ifPresent(lost -> routers.onAddressLost(lost, now()));
                             yield true;
                         }
                         case NetworkEvent.RouteGone(RouteKey route) -> {
@@ -332,18 +332,18 @@ public final class VrrpNode implements Closeable {
                     };
         }
         if (changed) {
-            look();
+            rescanNetwork();
         }
     }
 
     /** Reloads all interfaces and addresses, which is correct even if events were lost. */
-    private void look() throws SystemCallException {
+    private void rescanNetwork() throws SystemCallException {
         List<Link> links = network.links();
         if (routers.ensureVirtualLinks(network, links)) {
             links = network.links();
         }
-        effects.look(links);
-        routers.look(links, network.addresses(), now());
+        effects.updateLinks(links);
+        routers.updateNetwork(links, network.addresses(), now());
     }
 
     private static long now() {
@@ -353,11 +353,11 @@ public final class VrrpNode implements Closeable {
     /** Releases all addresses with a priority 0 advert and waits for the protocol thread to stop. */
     @Override
     public void close() {
-        tell(() -> stopping = true);
+        submit(() -> stopping = true);
         try {
-            ended.orTimeout(STOP_PATIENCE_S, TimeUnit.SECONDS).join();
+            ended.orTimeout(STOP_TIMEOUT_S, TimeUnit.SECONDS).join();
         } finally {
-            watches.close();
+            trackers.close();
             notifier.close();
             poller.close();
         }

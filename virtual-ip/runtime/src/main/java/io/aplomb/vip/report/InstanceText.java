@@ -42,16 +42,16 @@ final class InstanceText {
             line("   Using Native IPv6");
         }
         state(zone);
-        place();
+        interfaceAndSource();
         announcements();
         election();
-        held();
-        watched();
+        virtualAddresses();
+        trackedItems();
         notifications();
     }
 
     private void state(ZoneId zone) {
-        line("   State = %s".formatted(Words.state(status.state())));
+        line("   State = %s".formatted(KeepalivedFormat.state(status.state())));
         if (status.state() == State.BACKUP && status.master() != null) {
             line("   Master router = %s".formatted(status.master()));
             line("   Master priority = %d".formatted(status.masterPriority()));
@@ -61,17 +61,17 @@ final class InstanceText {
         } else {
             line("   Flags: none");
         }
-        line("   Wantstate = %s".formatted(Words.state(status.state())));
+        line("   Wantstate = %s".formatted(KeepalivedFormat.state(status.state())));
         line(
                 "   Number of interface and track script faults = %d"
                         .formatted(status.faults().size()));
-        line("   Last transition = %s".formatted(Words.moment(node.sinceWallNs(router), zone)));
+        line("   Last transition = %s".formatted(KeepalivedFormat.timestamp(node.sinceWallNs(router), zone)));
         line(
                 "   Master down timer = %d usecs"
                         .formatted(TimeUnit.NANOSECONDS.toMicros(status.masterDownNs())));
     }
 
-    private void place() {
+    private void interfaceAndSource() {
         if (router.virtualLink() == null) {
             line("   Interface = %s".formatted(router.addressInterface()));
         } else {
@@ -130,7 +130,7 @@ final class InstanceText {
         line("   Priority = %d".formatted(instance.priority()));
         line("   Effective priority = %d".formatted(status.priority()));
         line("   Total priority = %d".formatted(status.priority()));
-        line("   Advert interval = %s".formatted(Words.interval(instance.advertIntervalNs())));
+        line("   Advert interval = %s".formatted(KeepalivedFormat.interval(instance.advertIntervalNs())));
         line("   Accept = %s".formatted(enabled(instance.accept())));
         line("   Preempt = %s".formatted(enabled(instance.preemption().enabled())));
         if (instance.preemption().delayNs() > 0) {
@@ -151,7 +151,7 @@ final class InstanceText {
         }
     }
 
-    private void held() {
+    private void virtualAddresses() {
         line("   Virtual IP (%d):".formatted(instance.addresses().size()));
         addresses(instance.addresses()).forEach(address -> line("     %s".formatted(address)));
         KeepalivedData.list(out, "Virtual IP Excluded", addresses(instance.excludedAddresses()));
@@ -174,10 +174,10 @@ final class InstanceText {
     }
 
     private List<String> addresses(List<VirtualAddress> addresses) {
-        return addresses.stream().map(address -> Words.address(address, router)).toList();
+        return addresses.stream().map(address -> KeepalivedFormat.address(address, router)).toList();
     }
 
-    private void watched() {
+    private void trackedItems() {
         tracked("Tracked interfaces", instance.tracking().interfaces());
         tracked("Tracked scripts", instance.tracking().scripts());
         tracked("Tracked files", instance.tracking().files());

@@ -69,7 +69,7 @@ public final class KeepalivedData {
         for (GroupReport group : node.groups()) {
             line(
                     " VRRP Sync Group = %s, %s"
-                            .formatted(group.config().name(), Words.state(group.state())));
+                            .formatted(group.config().name(), KeepalivedFormat.state(group.state())));
             line("   VRRP member instances :");
             group.config().members().forEach(member -> line("     %s".formatted(member)));
             boolean mail = group.config().notifications().mail();
@@ -85,15 +85,15 @@ public final class KeepalivedData {
         for (TrackScript script : node.config().scripts()) {
             TrackStatus status = node.script(script.name());
             line(" VRRP Script = %s".formatted(script.name()));
-            line("   Command = %s".formatted(Words.script(script.script())));
-            line("   Interval = %s".formatted(Words.interval(script.intervalNs())));
+            line("   Command = %s".formatted(KeepalivedFormat.script(script.script())));
+            line("   Interval = %s".formatted(KeepalivedFormat.interval(script.intervalNs())));
             line(
                     "   Timeout = %d sec"
                             .formatted(TimeUnit.NANOSECONDS.toSeconds(script.timeoutNs())));
             line("   Weight = %d%s".formatted(script.weight(), script.reverse() ? " reverse" : ""));
             line("   Rise = %d".formatted(script.rise()));
             line("   Fall = %d".formatted(script.fall()));
-            line("   Status = %s".formatted(word(status)));
+            line("   Status = %s".formatted(statusLabel(status)));
             line("   Tracking instances :");
             for (Instance instance : node.config().instances()) {
                 weight(instance, script)
@@ -107,7 +107,7 @@ public final class KeepalivedData {
         }
     }
 
-    private static String word(TrackStatus status) {
+    private static String statusLabel(TrackStatus status) {
         return switch (status) {
             case TrackStatus.Up() -> "GOOD";
             case TrackStatus.Down() -> "BAD";
@@ -151,7 +151,7 @@ public final class KeepalivedData {
     /** Appends the line for a script, unless it is null. */
     static void script(StringBuilder out, String what, @Nullable Script script) {
         if (script != null) {
-            out.append("   %s script = %s%n".formatted(what, Words.script(script)));
+            out.append("   %s script = %s%n".formatted(what, KeepalivedFormat.script(script)));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.aplomb.vip.report;
 
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 
 /** Formatter for {@code keepalived.stats}, which keepalived 2.2.7 writes on SIGUSR2. */
 public final class KeepalivedStats {
@@ -38,10 +38,10 @@ public final class KeepalivedStats {
         """
                 .formatted(
                         router.name(),
-                        router.count(Count.ADVERTS_RECEIVED),
-                        router.count(Count.ADVERTS_SENT),
-                        router.count(Count.BECAME_MASTER),
-                        router.count(Count.LEFT_MASTER),
+                        router.count(RouterCounter.ADVERTS_RECEIVED),
+                        router.count(RouterCounter.ADVERTS_SENT),
+                        router.count(RouterCounter.BECAME_MASTER),
+                        router.count(RouterCounter.LEFT_MASTER),
                         PacketErrors.LENGTH.of(router),
                         PacketErrors.TTL.of(router),
                         PacketErrors.INVALID_TYPE.of(router),
@@ -50,7 +50,7 @@ public final class KeepalivedStats {
                         PacketErrors.AUTHENTICATION_INVALID.of(router),
                         PacketErrors.AUTHENTICATION_MISMATCH.of(router),
                         PacketErrors.AUTHENTICATION_FAILURE.of(router),
-                        router.count(Count.RESIGNATIONS_RECEIVED),
-                        router.count(Count.RESIGNATIONS_SENT));
+                        router.count(RouterCounter.RESIGNATIONS_RECEIVED),
+                        router.count(RouterCounter.RESIGNATIONS_SENT));
     }
 }

@@ -7,12 +7,12 @@ import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.List;
 import java.util.Map;
 
-/** Immutable snapshot of all virtual routers of this machine. @param nowNs the time of the snapshot on the clock of {@code RouterStatus.sinceNs} @param wallNs the same time in epoch nanoseconds @param known statuses of the tracked items, keyed by names such as {@code script NAME} and {@code interface NAME} */
+/** Immutable snapshot of all virtual routers of this machine. @param nowNs the time of the snapshot on the clock of {@code RouterStatus.sinceNs} @param wallNs the same time in epoch nanoseconds @param trackStatuses statuses of the tracked items, keyed by names such as {@code script NAME} and {@code interface NAME} */
 public record NodeReport(
         VrrpConfig config,
         List<RouterReport> routers,
         List<GroupReport> groups,
-        Map<String, TrackStatus> known,
+        Map<String, TrackStatus> trackStatuses,
         List<Link> links,
         List<InterfaceAddress> addresses,
         long nowNs,
@@ -21,7 +21,7 @@ public record NodeReport(
     public NodeReport {
         routers = List.copyOf(routers);
         groups = List.copyOf(groups);
-        known = Map.copyOf(known);
+        trackStatuses = Map.copyOf(trackStatuses);
         links = List.copyOf(links);
         addresses = List.copyOf(addresses);
     }
@@ -33,6 +33,6 @@ public record NodeReport(
 
     /** Returns the status of a tracked script. */
     TrackStatus script(String name) {
-        return known.getOrDefault("script " + name, TrackStatus.UNKNOWN);
+        return trackStatuses.getOrDefault("script " + name, TrackStatus.UNKNOWN);
     }
 }

@@ -1,9 +1,9 @@
 package io.aplomb.vip.report;
 
-import io.aplomb.host.json.Json;
+import io.aplomb.host.json.SimpleJsonWriter;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VirtualAddress;
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,10 +26,10 @@ public final class ReportJson {
             Map<String, Object> parts = new LinkedHashMap<>();
             parts.put("data", data(node, router));
             parts.put("stats", stats(router));
-            parts.put("aplomb", more(node, router));
+            parts.put("aplomb", extensions(node, router));
             routers.add(parts);
         }
-        Json.write(out, routers);
+        SimpleJsonWriter.write(out, routers);
         return out.append('\n').toString();
     }
 
@@ -50,8 +50,8 @@ public final class ReportJson {
         data.put("accept", instance.accept() ? 1 : 0);
         data.put("nopreempt", !instance.preemption().enabled());
         data.put("preempt_delay", instance.preemption().delayNs() / NS_PER_S);
-        data.put("state", Words.stateNumber(router.status().state()));
-        data.put("wantstate", Words.stateNumber(router.status().state()));
+        data.put("state", KeepalivedFormat.stateNumber(router.status().state()));
+        data.put("wantstate", KeepalivedFormat.stateNumber(router.status().state()));
         data.put("version", instance.version());
         data.put("vips", addresses(instance.addresses(), router));
         if (!instance.excludedAddresses().isEmpty()) {
@@ -61,39 +61,39 @@ public final class ReportJson {
     }
 
     private static List<String> addresses(List<VirtualAddress> addresses, RouterReport router) {
-        return addresses.stream().map(address -> Words.address(address, router)).toList();
+        return addresses.stream().map(address -> KeepalivedFormat.address(address, router)).toList();
     }
 
     private static Map<String, Object> stats(RouterReport router) {
         Map<String, Object> stats = new LinkedHashMap<>();
-        stats.put("advert_rcvd", router.count(Count.ADVERTS_RECEIVED));
-        stats.put("advert_sent", router.count(Count.ADVERTS_SENT));
-        stats.put("become_master", router.count(Count.BECAME_MASTER));
-        stats.put("release_master", router.count(Count.LEFT_MASTER));
+        stats.put("advert_rcvd", router.count(RouterCounter.ADVERTS_RECEIVED));
+        stats.put("advert_sent", router.count(RouterCounter.ADVERTS_SENT));
+        stats.put("become_master", router.count(RouterCounter.BECAME_MASTER));
+        stats.put("release_master", router.count(RouterCounter.LEFT_MASTER));
         for (PacketErrors errors : PacketErrors.values()) {
             stats.put(errors.jsonName(), errors.of(router));
         }
-        stats.put("pri_zero_rcvd", router.count(Count.RESIGNATIONS_RECEIVED));
-        stats.put("pri_zero_sent", router.count(Count.RESIGNATIONS_SENT));
+        stats.put("pri_zero_rcvd", router.count(RouterCounter.RESIGNATIONS_RECEIVED));
+        stats.put("pri_zero_sent", router.count(RouterCounter.RESIGNATIONS_SENT));
         return stats;
     }
 
-    private static Map<String, Object> more(NodeReport node, RouterReport router) {
-        Map<String, Object> more = new LinkedHashMap<>();
-        more.put("state", Words.state(router.status().state()));
-        more.put("state_seconds", (node.nowNs() - router.status().sinceNs()) / NS_PER_S);
-        more.put("master", Objects.requireNonNullElse(router.status().master(), "").toString());
-        more.put("master_down_seconds", router.status().masterDownNs() / NS_PER_S);
-        more.put("faults", router.status().faults());
-        for (Count count : Count.values()) {
-            more.put(count.name().toLowerCase(Locale.ROOT), router.count(count));
+    private static Map<String, Object> extensions(NodeReport node, RouterReport router) {
+        Map<String, Object> extensions = new LinkedHashMap<>();
+        extensions.put("state", KeepalivedFormat.state(router.status().state()));
+        extensions.put("state_seconds", (node.nowNs() - router.status().sinceNs()) / NS_PER_S);
+        extensions.put("master", Objects.requireNonNullElse(router.status().master(), "").toString());
+        extensions.put("master_down_seconds", router.status().masterDownNs() / NS_PER_S);
+        extensions.put("faults", router.status().faults());
+        for (RouterCounter count : RouterCounter.values()) {
+            extensions.put(count.name().toLowerCase(Locale.ROOT), router.count(count));
         }
         Map<String, Object> discarded = new LinkedHashMap<>();
         router.discards()
                 .forEach(
                         (reason, count) ->
                                 discarded.put(reason.name().toLowerCase(Locale.ROOT), count));
-        more.put("discarded", discarded);
-        return more;
+        extensions.put("discarded", discarded);
+        return extensions;
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.vip.report;
 
 import io.aplomb.vip.model.TrackScript;
 import io.aplomb.vip.model.VirtualAddress;
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
@@ -26,8 +26,8 @@ public final class ReportMetrics {
         metrics.head("keepalived_up", "gauge", "Whether the virtual IPs run.");
         metrics.out.append("keepalived_up 1\n");
         metrics.states();
-        metrics.asTheExporter();
-        metrics.own();
+        metrics.exporterCounters();
+        metrics.aplombMetrics();
         metrics.scripts();
         return metrics.out.toString();
     }
@@ -40,7 +40,7 @@ public final class ReportMetrics {
     private void states() {
         head("keepalived_vrrp_state", "gauge", "0 init, 1 backup, 2 master, 3 fault.");
         for (RouterReport router : node.routers()) {
-            int state = Words.stateNumber(router.status().state());
+            int state = KeepalivedFormat.stateNumber(router.status().state());
             for (VirtualAddress address : router.instance().addresses()) {
                 String more = ",ip_address=\"" + address.address() + "\"";
                 sample("keepalived_vrrp_state", router, more, state);
@@ -48,11 +48,11 @@ public final class ReportMetrics {
         }
     }
 
-    private void asTheExporter() {
-        each("advertisements_received_total", router -> router.count(Count.ADVERTS_RECEIVED));
-        each("advertisements_sent_total", router -> router.count(Count.ADVERTS_SENT));
-        each("become_master_total", router -> router.count(Count.BECAME_MASTER));
-        each("release_master_total", router -> router.count(Count.LEFT_MASTER));
+    private void exporterCounters() {
+        each("advertisements_received_total", router -> router.count(RouterCounter.ADVERTS_RECEIVED));
+        each("advertisements_sent_total", router -> router.count(RouterCounter.ADVERTS_SENT));
+        each("become_master_total", router -> router.count(RouterCounter.BECAME_MASTER));
+        each("release_master_total", router -> router.count(RouterCounter.LEFT_MASTER));
         each("packet_length_errors_total", PacketErrors.LENGTH::of);
         each("ip_ttl_errors_total", PacketErrors.TTL::of);
         each("invalid_type_received_total", PacketErrors.INVALID_TYPE::of);
@@ -61,24 +61,24 @@ public final class ReportMetrics {
         each("authentication_invalid_total", PacketErrors.AUTHENTICATION_INVALID::of);
         each("authentication_mismatch_total", PacketErrors.AUTHENTICATION_MISMATCH::of);
         each("authentication_failure_total", PacketErrors.AUTHENTICATION_FAILURE::of);
-        each("priority_zero_received_total", router -> router.count(Count.RESIGNATIONS_RECEIVED));
-        each("priority_zero_sent_total", router -> router.count(Count.RESIGNATIONS_SENT));
+        each("priority_zero_received_total", router -> router.count(RouterCounter.RESIGNATIONS_RECEIVED));
+        each("priority_zero_sent_total", router -> router.count(RouterCounter.RESIGNATIONS_SENT));
     }
 
-    private void each(String name, ToLongFunction<RouterReport> figure) {
+    private void each(String name, ToLongFunction<RouterReport> metric) {
         String full = "keepalived_" + name;
         head(full, "counter", "As keepalived counts it.");
-        node.routers().forEach(router -> sample(full, router, "", figure.applyAsLong(router)));
+        node.routers().forEach(router -> sample(full, router, "", metric.applyAsLong(router)));
     }
 
-    private void own() {
+    private void aplombMetrics() {
         head("aplomb_vrrp_effective_priority", "gauge", "Priority sent in adverts.");
         for (RouterReport router : node.routers()) {
             sample("aplomb_vrrp_effective_priority", router, "", router.status().priority());
         }
-        count("split_brains_total", "Episodes in which a second Master was detected.", Count.SPLIT_BRAINS);
-        count("late_adverts_total", "Adverts sent too late.", Count.LATE_ADVERTS);
-        count("faults_total", "Times it went to FAULT.", Count.FAULTS);
+        count("split_brains_total", "Episodes in which a second Master was detected.", RouterCounter.SPLIT_BRAINS);
+        count("late_adverts_total", "Adverts sent too late.", RouterCounter.LATE_ADVERTS);
+        count("faults_total", "Times it went to FAULT.", RouterCounter.FAULTS);
         head("aplomb_vrrp_discarded_total", "counter", "Adverts discarded, by reason.");
         for (RouterReport router : node.routers()) {
             router.discards()
@@ -94,7 +94,7 @@ public final class ReportMetrics {
         }
     }
 
-    private void count(String name, String help, Count count) {
+    private void count(String name, String help, RouterCounter count) {
         String full = "aplomb_vrrp_" + name;
         head(full, "counter", help);
         node.routers().forEach(router -> sample(full, router, "", router.count(count)));

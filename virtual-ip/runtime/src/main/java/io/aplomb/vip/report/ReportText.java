@@ -1,9 +1,9 @@
 package io.aplomb.vip.report;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.track.TrackStatus;
-import io.aplomb.vip.vrrp.wire.Discard;
+import io.aplomb.vip.vrrp.wire.DiscardReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,12 +26,12 @@ public final class ReportText {
                     "group %s: %s (%s)%n"
                             .formatted(
                                     group.config().name(),
-                                    Words.state(group.state()),
+                                    KeepalivedFormat.state(group.state()),
                                     String.join(", ", group.config().members())));
         }
-        node.known().entrySet().stream()
+        node.trackStatuses().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(each -> out.append(watched(each.getKey(), each.getValue())));
+                .forEach(each -> out.append(trackedItem(each.getKey(), each.getValue())));
         return out.toString();
     }
 
@@ -42,7 +42,7 @@ public final class ReportText {
                 "%s: %s for %d s, priority %d%s, router %d on %s, VRRP %d%n"
                         .formatted(
                                 router.name(),
-                                Words.state(router.status().state()),
+                                KeepalivedFormat.state(router.status().state()),
                                 seconds,
                                 router.status().priority(),
                                 router.status().priority() == router.instance().priority()
@@ -60,21 +60,21 @@ public final class ReportText {
         router.status().faults().forEach(fault -> out.append("  fault: " + fault + "\n"));
         router.instance()
                 .addresses()
-                .forEach(each -> out.append("  " + Words.address(each, router) + "\n"));
+                .forEach(each -> out.append("  " + KeepalivedFormat.address(each, router) + "\n"));
         router.instance()
                 .excludedAddresses()
-                .forEach(each -> out.append("  " + Words.address(each, router) + "\n"));
+                .forEach(each -> out.append("  " + KeepalivedFormat.address(each, router) + "\n"));
         out.append(
                 "  adverts: sent %d, received %d; "
                         .formatted(
-                                router.count(Count.ADVERTS_SENT),
-                                router.count(Count.ADVERTS_RECEIVED)));
+                                router.count(RouterCounter.ADVERTS_SENT),
+                                router.count(RouterCounter.ADVERTS_RECEIVED)));
         out.append(
                 "became master %d times, split brain %d, late adverts %d%n"
                         .formatted(
-                                router.count(Count.BECAME_MASTER),
-                                router.count(Count.SPLIT_BRAINS),
-                                router.count(Count.LATE_ADVERTS)));
+                                router.count(RouterCounter.BECAME_MASTER),
+                                router.count(RouterCounter.SPLIT_BRAINS),
+                                router.count(RouterCounter.LATE_ADVERTS)));
         List<String> discarded = discarded(router.discards());
         if (!discarded.isEmpty()) {
             out.append("  discarded: " + String.join(", ", discarded) + "\n");
@@ -82,20 +82,20 @@ public final class ReportText {
         return out.toString();
     }
 
-    private static String watched(String item, TrackStatus status) {
-        String word =
+    private static String trackedItem(String item, TrackStatus status) {
+        String label =
                 switch (status) {
                     case TrackStatus.Up() -> "up";
                     case TrackStatus.Down() -> "down";
                     case TrackStatus.Unknown() -> "not known yet";
                     case TrackStatus.Value(int number) -> Integer.toString(number);
                 };
-        return item + ": " + word + "\n";
+        return item + ": " + label + "\n";
     }
 
-    private static List<String> discarded(Map<Discard, Long> counts) {
+    private static List<String> discarded(Map<DiscardReason, Long> counts) {
         List<String> texts = new ArrayList<>();
-        for (Discard reason : Discard.values()) {
+        for (DiscardReason reason : DiscardReason.values()) {
             long count = counts.getOrDefault(reason, 0L);
             if (count > 0) {
                 texts.add(count + " " + reason.label().toLowerCase(Locale.ROOT));

@@ -2,11 +2,11 @@ package io.aplomb.vip.report;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Instance;
-import io.aplomb.vip.vrrp.router.Count;
+import io.aplomb.vip.vrrp.router.RouterCounter;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.RouterStatus;
 import io.aplomb.vip.vrrp.router.State;
-import io.aplomb.vip.vrrp.wire.Discard;
+import io.aplomb.vip.vrrp.wire.DiscardReason;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public record RouterReport(
         Instance instance,
         RouterConfig config,
         RouterStatus status,
-        Map<Discard, Long> discards,
+        Map<DiscardReason, Long> discards,
         @Nullable IpAddress source,
         @Nullable String virtualLink) {
 
@@ -38,14 +38,14 @@ public record RouterReport(
         return Objects.requireNonNullElse(own, "");
     }
 
-    long count(Count count) {
+    long count(RouterCounter count) {
         return status.counts().getOrDefault(count, 0L);
     }
 
     /** Returns the number of adverts discarded for any of these reasons. */
-    long discarded(Discard... reasons) {
+    long discarded(DiscardReason... reasons) {
         long sum = 0;
-        for (Discard reason : reasons) {
+        for (DiscardReason reason : reasons) {
             sum += discards.getOrDefault(reason, 0L);
         }
         return sum;

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class BalancerRules {
 
     /** Maximum number of persistent clients per server. An entry takes a few hundred bytes. */
-    private static final int REMEMBERED_CLIENTS = 1 << 20;
+    private static final int MAX_PERSISTENT_CLIENTS = 1 << 20;
 
     /** Arbitrary, but identical on all machines so that a client keeps its server after a failover. */
     private static final int SEED = 0x0ba1a4ce;
@@ -80,7 +80,7 @@ final class BalancerRules {
         return balancer.match().name();
     }
 
-    private String pick() {
+    private String selectionMapName() {
         return "pick-" + chain();
     }
 
@@ -89,7 +89,7 @@ final class BalancerRules {
         return "%s-to-%s-%d".formatted(chain(), address, server.port());
     }
 
-    private String stay(Destination server) {
+    private String persistenceSetName(Destination server) {
         return "stay-" + chain(server);
     }
 
@@ -100,37 +100,37 @@ final class BalancerRules {
 
     /** Replaces the rules. @param before the balancer whose rules are installed, or null */
     void fill(Batch batch, @Nullable Balancer before) {
-        Map<String, Destination> gone = new HashMap<>();
+        Map<String, Destination> removed = new HashMap<>();
         if (before != null) {
             batch.flushChain(family, table, chain());
-            if (serves(before)) {
-                batch.deleteSet(family, table, pick());
+            if (hasServers(before)) {
+                batch.deleteSet(family, table, selectionMapName());
             }
-            before.destinations().forEach(server -> gone.put(chain(server), server));
+            before.destinations().forEach(server -> removed.put(chain(server), server));
         }
         for (Destination server : balancer.destinations()) {
-            if (gone.remove(chain(server)) == null) {
+            if (removed.remove(chain(server)) == null) {
                 add(batch, server);
             }
         }
-        gone.values().forEach(server -> remove(batch, server));
+        removed.values().forEach(server -> remove(batch, server));
         Persistence persistence = balancer.persistence();
         if (persistence != null) {
             for (Destination server : balancer.destinations()) {
                 List<Expression> steps = new ArrayList<>(client(persistence));
-                steps.add(Lookup.in(stay(server), ADDRESS));
+                steps.add(Lookup.in(persistenceSetName(server), ADDRESS));
                 steps.add(new Expression.Decide(new Verdict.Goto(chain(server))));
                 batch.addRule(family, table, chain(), steps);
             }
         }
-        if (serves(balancer)) {
+        if (hasServers(balancer)) {
             slots(batch);
-            batch.addRule(family, table, chain(), picking());
+            batch.addRule(family, table, chain(), selectionExpressions());
         }
     }
 
-    private static boolean serves(Balancer one) {
-        return !(one.picker() instanceof Picker.Nobody);
+    private static boolean hasServers(Balancer one) {
+        return !(one.picker() instanceof Picker.Reject);
     }
 
     private void add(Batch batch, Destination server) {
@@ -140,51 +140,51 @@ final class BalancerRules {
             long timeoutMs = TimeUnit.NANOSECONDS.toMillis(persistence.timeoutNs());
             SetSpec clients =
                     new SetSpec(
-                            stay(server),
+                            persistenceSetName(server),
                             v6 ? SetSpec.Type.IPV6 : SetSpec.Type.IPV4,
                             null,
                             false,
                             true,
                             timeoutMs,
-                            REMEMBERED_CLIENTS);
+                            MAX_PERSISTENT_CLIENTS);
             batch.addSet(family, table, clients);
             List<Expression> steps = new ArrayList<>(client(persistence));
             steps.add(
-                    new Expression.Learn(
-                            Expression.LearnKind.UPDATE, stay(server), ADDRESS, null, timeoutMs));
+                    new Expression.DynamicSet(
+                            Expression.DynamicSetOperation.UPDATE, persistenceSetName(server), ADDRESS, null, timeoutMs));
             batch.addRule(family, table, chain(server), steps);
         }
-        batch.addRule(family, table, chain(server), sending(server));
+        batch.addRule(family, table, chain(server), dnatExpressions(server));
     }
 
     private void remove(Batch batch, Destination server) {
         batch.flushChain(family, table, chain(server));
         batch.deleteChain(family, table, chain(server));
         if (balancer.persistence() != null) {
-            batch.deleteSet(family, table, stay(server));
+            batch.deleteSet(family, table, persistenceSetName(server));
         }
     }
 
-    private List<Expression> sending(Destination server) {
+    private List<Expression> dnatExpressions(Destination server) {
         List<Expression> steps = new ArrayList<>();
         steps.add(new Expression.Immediate(ADDRESS, Bytes.of(server.address().toBytes())));
         if (server.port() == 0) {
-            steps.add(new Expression.ChangeDestination(family, ADDRESS, null));
+            steps.add(new Expression.DestinationNat(family, ADDRESS, null));
             return steps;
         }
         byte[] port = {(byte) (server.port() >>> 8), (byte) server.port()};
         steps.add(new Expression.Immediate(INDEX, Bytes.of(port)));
-        steps.add(new Expression.ChangeDestination(family, ADDRESS, INDEX));
+        steps.add(new Expression.DestinationNat(family, ADDRESS, INDEX));
         return steps;
     }
 
     private void slots(Batch batch) {
-        boolean ranges = balancer.picker() instanceof Picker.Chance;
+        boolean ranges = balancer.picker() instanceof Picker.WeightedRandom;
         batch.addSet(
                 family,
                 table,
                 new SetSpec(
-                        pick(),
+                        selectionMapName(),
                         ranges ? SetSpec.Type.INTEGER : SetSpec.Type.MARK,
                         SetSpec.Type.VERDICT,
                         ranges,
@@ -196,19 +196,19 @@ final class BalancerRules {
                 .forEach(server -> bySlot.put(server.slot(), new Verdict.Goto(chain(server))));
         List<SetElement> elements = new ArrayList<>();
         switch (balancer.picker()) {
-            case Picker.Nobody _ -> {}
-            case Picker.Turns(List<Integer> slots) -> indexed(slots, bySlot, elements);
+            case Picker.Reject _ -> {}
+            case Picker.RoundRobin(List<Integer> slots) -> indexed(slots, bySlot, elements);
             case Picker.Hashed hashed -> indexed(hashed.buckets(), bySlot, elements);
-            case Picker.Chance chance -> {
+            case Picker.WeightedRandom random -> {
                 int from = 0;
-                for (int i = 0; i < chance.slots().size(); i++) {
-                    elements.add(decision(order(from), bySlot, chance.slots().get(i)));
-                    from += chance.shares().get(i);
-                    elements.add(new SetElement.RangeEnd(order(from)));
+                for (int i = 0; i < random.slots().size(); i++) {
+                    elements.add(decision(networkOrder(from), bySlot, random.slots().get(i)));
+                    from += random.shares().get(i);
+                    elements.add(new SetElement.RangeEnd(networkOrder(from)));
                 }
             }
         }
-        batch.addElements(family, table, pick(), elements);
+        batch.addElements(family, table, selectionMapName(), elements);
     }
 
     private static void indexed(
@@ -234,17 +234,17 @@ final class BalancerRules {
         return steps;
     }
 
-    private List<Expression> picking() {
+    private List<Expression> selectionExpressions() {
         List<Expression> steps = new ArrayList<>();
         switch (balancer.picker()) {
-            case Picker.Nobody _ -> {}
-            case Picker.Turns(List<Integer> slots) ->
+            case Picker.Reject _ -> {}
+            case Picker.RoundRobin(List<Integer> slots) ->
                     steps.add(
                             new Expression.Number(
                                     Expression.Numbering.INCREMENTAL, slots.size(), INDEX));
-            case Picker.Chance chance -> {
+            case Picker.WeightedRandom random -> {
                 steps.add(
-                        new Expression.Number(Expression.Numbering.RANDOM, chance.total(), INDEX));
+                        new Expression.Number(Expression.Numbering.RANDOM, random.total(), INDEX));
                 steps.add(new Expression.ToNetworkOrder(INDEX, INDEX));
             }
             case Picker.Hashed(HashKey key, List<Integer> buckets) -> {
@@ -253,7 +253,7 @@ final class BalancerRules {
                 steps.add(new Expression.Hash(ADDRESS, bytes, buckets.size(), SEED, INDEX));
             }
         }
-        steps.add(Lookup.decide(pick(), INDEX));
+        steps.add(Lookup.decide(selectionMapName(), INDEX));
         return steps;
     }
 
@@ -298,7 +298,7 @@ final class BalancerRules {
     }
 
     /** Encodes a number in network byte order, as used by ranges. */
-    private static Bytes order(int value) {
+    private static Bytes networkOrder(int value) {
         return Bytes.of(ByteBuffer.allocate(WORD).putInt(value).array());
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.vip.lvs.pool.CheckState;
 import io.aplomb.vip.lvs.pool.VirtualServerState;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.RealServer;
-import io.aplomb.vip.virtualserver.Check.Result;
+import io.aplomb.vip.virtualserver.RealServerCheck.Result;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ final class CheckLoop implements Runnable {
     private final String name;
     private final Checker checker;
     private final RealServer server;
-    private final Check check;
+    private final RealServerCheck check;
     private final BooleanSupplier suspended;
     private final Listener listener;
     private final CheckState state;
@@ -36,7 +36,7 @@ final class CheckLoop implements Runnable {
             String name,
             Checker checker,
             RealServer server,
-            Check check,
+            RealServerCheck check,
             BooleanSupplier suspended,
             Listener listener) {
         this.name = name;
@@ -55,15 +55,15 @@ final class CheckLoop implements Runnable {
             long waitNs = warmupNs > 0 ? ThreadLocalRandom.current().nextLong(warmupNs) : 0;
             while (!Thread.currentThread().isInterrupted()) {
                 TimeUnit.NANOSECONDS.sleep(waitNs);
-                waitNs = suspended.getAsBoolean() ? checker.timing().delayNs() : look();
+                waitNs = suspended.getAsBoolean() ? checker.timing().delayNs() : runOnce();
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Runs the check once and returns the delay until the next run, in nanoseconds. */
-    private long look() throws InterruptedException {
+    private long runOnce() throws InterruptedException {
         Result result = result();
         if (Thread.interrupted()) {
             throw new InterruptedException("the check was interrupted");
@@ -86,12 +86,12 @@ final class CheckLoop implements Runnable {
         try {
             return check.run();
         } catch (IOException failure) {
-            return Result.bad(String.valueOf(failure.getMessage()));
+            return Result.failed(String.valueOf(failure.getMessage()));
         }
     }
 
     private void log(Result result, CheckState.Step step) {
-        String keyword = Check.keyword(checker);
+        String keyword = RealServerCheck.keyword(checker);
         if (step.changed()) {
             if (state.isUp()) {
                 LOG.info("{} of {} succeeds: {}", keyword, name, result.text());

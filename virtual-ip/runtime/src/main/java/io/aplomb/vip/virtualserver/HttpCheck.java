@@ -11,7 +11,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** {@code HTTP_GET} and {@code SSL_GET}: succeeds if every page returns the expected response. One run requests all pages and stops at the first failure. */
-record HttpCheck(Checker.Http config) implements Check {
+record HttpCheck(Checker.Http config) implements RealServerCheck {
 
     private static final int HTTP_PORT = 80;
     private static final int TLS_PORT = 443;
@@ -19,20 +19,20 @@ record HttpCheck(Checker.Http config) implements Check {
     @Override
     public Result run() throws IOException {
         for (Page page : config.pages()) {
-            PageAnswer answer = get(page);
-            Result result = answer.judge(page);
+            PageResponse response = get(page);
+            Result result = response.evaluate(page);
             if (!result.success()) {
-                return Result.bad("%s: %s".formatted(page.path(), result.text()));
+                return Result.failed("%s: %s".formatted(page.path(), result.text()));
             }
         }
-        return Result.good("all pages passed");
+        return Result.passed("all pages passed");
     }
 
-    private PageAnswer get(Page page) throws IOException {
-        try (Socket plain = Connections.open(config.target());
+    private PageResponse get(Page page) throws IOException {
+        try (Socket plain = CheckConnections.open(config.target());
                 Socket socket = config.tls() ? tls(plain, page) : plain) {
             socket.getOutputStream().write(request(page).getBytes(StandardCharsets.UTF_8));
-            return PageAnswer.read(socket.getInputStream());
+            return PageResponse.read(socket.getInputStream());
         }
     }
 
@@ -59,7 +59,7 @@ record HttpCheck(Checker.Http config) implements Check {
         Target target = config.target();
         String address =
                 target.address().v6() ? "[" + target.address() + "]" : target.address().toString();
-        boolean usual = target.port() == (config.tls() ? TLS_PORT : HTTP_PORT);
-        return usual ? address : String.format(Locale.ROOT, "%s:%d", address, target.port());
+        boolean defaultPort = target.port() == (config.tls() ? TLS_PORT : HTTP_PORT);
+        return defaultPort ? address : String.format(Locale.ROOT, "%s:%d", address, target.port());
     }
 }

@@ -26,14 +26,14 @@ final class IpvsTables implements ServerTables {
     private final IpvsTable kernel;
     private final VirtualServerDefaults global;
     private final Map<IpvsService.Key, IpvsService> applied = new LinkedHashMap<>();
-    private final Map<IpvsService.Key, Map<End, IpvsDestination>> destinations =
+    private final Map<IpvsService.Key, Map<Endpoint, IpvsDestination>> destinations =
             new LinkedHashMap<>();
     private boolean started;
 
     /** Address and port, which identify a destination in the kernel. */
-    private record End(IpAddress address, int port) {
-        static End of(IpvsDestination destination) {
-            return new End(destination.address(), destination.port());
+    private record Endpoint(IpAddress address, int port) {
+        static Endpoint of(IpvsDestination destination) {
+            return new Endpoint(destination.address(), destination.port());
         }
     }
 
@@ -46,7 +46,7 @@ final class IpvsTables implements ServerTables {
     @Override
     public void serve(List<Served> all) throws SystemCallException {
         if (!started) {
-            takeOver();
+            loadExisting();
         }
         for (Served served : all) {
             for (IpvsEntry entry : IpvsPlan.entries(served.server(), served.pool())) {
@@ -56,14 +56,14 @@ final class IpvsTables implements ServerTables {
     }
 
     /** Loads the existing services from the kernel. */
-    private void takeOver() throws SystemCallException {
+    private void loadExisting() throws SystemCallException {
         if (global.flushAtStart()) {
             kernel.flush();
         }
         for (IpvsService service : kernel.services()) {
-            Map<End, IpvsDestination> known = new LinkedHashMap<>();
+            Map<Endpoint, IpvsDestination> known = new LinkedHashMap<>();
             for (IpvsDestination destination : kernel.destinations(service)) {
-                known.put(End.of(destination), destination);
+                known.put(Endpoint.of(destination), destination);
             }
             destinations.put(service.key(), known);
         }
@@ -72,7 +72,7 @@ final class IpvsTables implements ServerTables {
 
     private void serve(IpvsEntry entry) throws SystemCallException {
         IpvsService service = service(entry);
-        Map<End, IpvsDestination> known = destinations.get(service.key());
+        Map<Endpoint, IpvsDestination> known = destinations.get(service.key());
         if (known == null) {
             kernel.add(service);
             known = new LinkedHashMap<>();
@@ -81,23 +81,23 @@ final class IpvsTables implements ServerTables {
             kernel.change(service);
         }
         applied.put(service.key(), service);
-        List<End> wanted = new ArrayList<>();
+        List<Endpoint> wanted = new ArrayList<>();
         for (Target target : entry.targets()) {
             IpvsDestination destination = destination(target);
-            End end = End.of(destination);
-            wanted.add(end);
-            IpvsDestination before = known.put(end, destination);
+            Endpoint endpoint = Endpoint.of(destination);
+            wanted.add(endpoint);
+            IpvsDestination before = known.put(endpoint, destination);
             if (before == null) {
                 kernel.add(service, destination);
             } else if (!before.equals(destination)) {
                 kernel.change(service, destination);
             }
         }
-        for (End end : List.copyOf(known.keySet())) {
-            if (!wanted.contains(end)) {
-                IpvsDestination gone = known.remove(end);
-                if (gone != null) {
-                    kernel.remove(service, gone);
+        for (Endpoint endpoint : List.copyOf(known.keySet())) {
+            if (!wanted.contains(endpoint)) {
+                IpvsDestination removed = known.remove(endpoint);
+                if (removed != null) {
+                    kernel.remove(service, removed);
                 }
             }
         }

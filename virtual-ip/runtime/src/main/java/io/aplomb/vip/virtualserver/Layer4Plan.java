@@ -5,9 +5,9 @@ import io.aplomb.linux.ipvs.Ipvs;
 import io.aplomb.linux.nftables.Batch;
 import io.aplomb.linux.nftables.Family;
 import io.aplomb.linux.nftables.NfTables;
-import io.aplomb.vip.lvs.plan.Choice;
+import io.aplomb.vip.lvs.plan.EngineSelection;
 import io.aplomb.vip.lvs.plan.Engine;
-import io.aplomb.vip.lvs.plan.Refusal;
+import io.aplomb.vip.lvs.plan.UnsupportedSetting;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.RealServer;
 import io.aplomb.vip.model.VirtualServer;
@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel,
         List<VirtualServer> byProxy,
-        List<Refusal> refusals) {
+        List<UnsupportedSetting> refusals) {
 
     /** The plan for a configuration without virtual servers. */
-    public static final Layer4Plan NOTHING = new Layer4Plan(Map.of(), List.of(), List.of());
+    public static final Layer4Plan EMPTY = new Layer4Plan(Map.of(), List.of(), List.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Plan.class);
 
@@ -43,25 +43,25 @@ public record Layer4Plan(
 
     /** Selects an implementation for each virtual server. @param engines the engines that the kernel has */
     public static Layer4Plan of(
-            List<VirtualServer> servers, Set<Engine> engines, Choice.Fallback fallback) {
+            List<VirtualServer> servers, Set<Engine> engines, EngineSelection.Fallback fallback) {
         Map<Engine, List<VirtualServer>> inKernel = new EnumMap<>(Engine.class);
         List<VirtualServer> byProxy = new ArrayList<>();
-        List<Refusal> refusals = new ArrayList<>();
+        List<UnsupportedSetting> refusals = new ArrayList<>();
         for (VirtualServer server : servers) {
-            refusals.addAll(checks(server));
-            switch (Choice.of(server, engines, fallback)) {
-                case Choice.Kernel(Engine engine) ->
+            refusals.addAll(unsupportedCheckSettings(server));
+            switch (EngineSelection.of(server, engines, fallback)) {
+                case EngineSelection.Kernel(Engine engine) ->
                         inKernel.computeIfAbsent(engine, _ -> new ArrayList<>()).add(server);
-                case Choice.Proxy() -> byProxy.add(server);
-                case Choice.Refused(List<Refusal> reasons) -> refusals.addAll(reasons);
+                case EngineSelection.Proxy() -> byProxy.add(server);
+                case EngineSelection.Refused(List<UnsupportedSetting> reasons) -> refusals.addAll(reasons);
             }
         }
         return new Layer4Plan(inKernel, byProxy, refusals);
     }
 
     /** Returns the unsupported settings of a server's health checks. */
-    private static List<Refusal> checks(VirtualServer server) {
-        Set<Refusal> refusals = new HashSet<>();
+    private static List<UnsupportedSetting> unsupportedCheckSettings(VirtualServer server) {
+        Set<UnsupportedSetting> refusals = new HashSet<>();
         for (RealServer real : server.realServers()) {
             for (Checker checker : real.checkers()) {
                 Checker.Target target =
@@ -73,7 +73,7 @@ public record Layer4Plan(
                         };
                 if (target != null && target.bindInterface() != null) {
                     refusals.add(
-                            new Refusal(
+                            new UnsupportedSetting(
                                     checker.position(),
                                     "bind_if",
                                     "binding checks to an interface is not supported yet",
@@ -81,7 +81,7 @@ public record Layer4Plan(
                 }
                 if (target != null && target.mark() != 0) {
                     refusals.add(
-                            new Refusal(
+                            new UnsupportedSetting(
                                     checker.position(),
                                     "fwmark",
                                     "marking check packets is not supported yet",
@@ -99,17 +99,17 @@ public record Layer4Plan(
             if (ipvs != null) {
                 engines.add(Engine.IPVS);
             }
-        } catch (SystemCallException refused) {
-            LOG.info("IPVS: {}", refused.getMessage());
+        } catch (SystemCallException e) {
+            LOG.info("IPVS: {}", e.getMessage());
         }
         try (NfTables tables = NfTables.open()) {
             tables.apply(new Batch().removeTable(Family.IP, PROBE).removeTable(Family.IP6, PROBE));
             engines.add(Engine.NFTABLES);
-        } catch (SystemCallException refused) {
-            if (refused.errno() == SystemCallException.EPERM) {
+        } catch (SystemCallException e) {
+            if (e.errno() == SystemCallException.EPERM) {
                 engines.add(Engine.NFTABLES);
             } else {
-                LOG.info("nftables: {}", refused.getMessage());
+                LOG.info("nftables: {}", e.getMessage());
             }
         }
         return engines;

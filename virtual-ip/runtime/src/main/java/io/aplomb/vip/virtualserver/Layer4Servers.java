@@ -41,7 +41,7 @@ final class Layer4Servers implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Servers.class);
 
     private static final long RETRY_S = 1;
-    private static final long STOP_PATIENCE_S = 5;
+    private static final long STOP_TIMEOUT_S = 5;
     private static final String TABLE = "aplomb_layer4";
     private static final Path FORWARD_V4 = Path.of("/proc/sys/net/ipv4/ip_forward");
     private static final Path FORWARD_V6 = Path.of("/proc/sys/net/ipv6/conf/all/forwarding");
@@ -81,40 +81,40 @@ final class Layer4Servers implements Closeable {
         try {
             for (Engine engine : plan.inKernel().keySet()) {
                 List<VirtualServer> servers = plan.inKernel().getOrDefault(engine, List.of());
-                node.add(engine.name(), node.open(engine), waiting(servers, dead));
+                node.add(engine.name(), node.open(engine), keepDown(servers, dead));
             }
             if (!plan.byProxy().isEmpty()) {
-                node.add("the TCP proxy", proxy, waiting(plan.byProxy(), dead));
+                node.add("the TCP proxy", proxy, keepDown(plan.byProxy(), dead));
             }
-        } catch (IOException refused) {
+        } catch (IOException e) {
             node.close();
-            throw refused;
+            throw e;
         }
         node.checks.forEach(Thread::start);
         return node;
     }
 
-    private static List<VirtualServer> waiting(List<VirtualServer> servers, Set<String> dead) {
+    private static List<VirtualServer> keepDown(List<VirtualServer> servers, Set<String> dead) {
         return servers.stream()
-                .map(server -> server.waitingFor(real -> dead.contains(key(server, real))))
+                .map(server -> server.withInitiallyDown(real -> dead.contains(key(server, real))))
                 .toList();
     }
 
-    private void add(String who, ServerTables tables, List<VirtualServer> servers)
+    private void add(String engineName, ServerTables tables, List<VirtualServer> servers)
             throws IOException {
         List<VirtualServerState> states = servers.stream().map(VirtualServerState::new).toList();
-        Group group = new Group(who, tables, states);
+        Group group = new Group(engineName, tables, states);
         groups.add(group);
         List<List<PoolEffect>> first = new ArrayList<>();
         for (VirtualServerState state : states) {
             first.add(state.start(global.virtualServers().notifyAtStart()));
-            LOG.info("{}: balanced by {}", ServerNames.of(state.config()), who);
+            LOG.info("{}: balanced by {}", ServerNames.of(state.config()), engineName);
             warnOfForwarding(state.config());
-            watch(group, state);
+            createChecks(group, state);
         }
         group.tables().serve(group.served());
         for (int i = 0; i < first.size(); i++) {
-            tell(states.get(i), first.get(i));
+            notifyEffects(states.get(i), first.get(i));
         }
     }
 
@@ -156,7 +156,7 @@ final class Layer4Servers implements Closeable {
         }
     }
 
-    private void watch(Group group, VirtualServerState state) {
+    private void createChecks(Group group, VirtualServerState state) {
         VirtualServer server = state.config();
         for (int i = 0; i < server.realServers().size(); i++) {
             RealServer real = server.realServers().get(i);
@@ -171,14 +171,14 @@ final class Layer4Servers implements Closeable {
                                 checker,
                                 real,
                                 check(checker),
-                                () -> server.suspendWithoutAddress() && !isHere(server),
+                                () -> server.suspendWithoutAddress() && !isLocal(server),
                                 (up, weightChange) ->
                                         report(
                                                 () ->
-                                                        follow(
+                                                        applyEffects(
                                                                 group,
                                                                 state,
-                                                                state.checked(
+                                                                state.onCheckChanged(
                                                                         slot,
                                                                         number,
                                                                         up,
@@ -188,15 +188,15 @@ final class Layer4Servers implements Closeable {
         }
     }
 
-    private void report(Runnable news) {
+    private void report(Runnable task) {
         try {
-            thread.execute(news);
+            thread.execute(task);
         } catch (RejectedExecutionException stopped) {
             LOG.debug("check result ignored after shutdown: {}", stopped.getMessage());
         }
     }
 
-    private Check check(Checker checker) {
+    private RealServerCheck check(Checker checker) {
         return switch (checker) {
             case Checker.Tcp tcp -> new TcpCheck(tcp);
             case Checker.Http http -> new HttpCheck(http);
@@ -206,14 +206,14 @@ final class Layer4Servers implements Closeable {
     }
 
     /** Returns whether this machine holds an address of the service. Always true for firewall marks. */
-    private static boolean isHere(VirtualServer server) {
+    private static boolean isLocal(VirtualServer server) {
         for (Service service : server.services()) {
             switch (service) {
                 case Service.Mark _ -> {
                     return true;
                 }
                 case Service.Addresses addresses -> {
-                    if (isHere(addresses.first())) {
+                    if (isLocal(addresses.first())) {
                         return true;
                     }
                 }
@@ -222,7 +222,7 @@ final class Layer4Servers implements Closeable {
         return false;
     }
 
-    private static boolean isHere(IpAddress address) {
+    private static boolean isLocal(IpAddress address) {
         try {
             InetAddress wanted = InetAddress.getByAddress(address.toBytes());
             return NetworkInterface.getByInetAddress(wanted) != null;
@@ -232,24 +232,24 @@ final class Layer4Servers implements Closeable {
         }
     }
 
-    private void follow(Group group, VirtualServerState state, List<PoolEffect> effects) {
+    private void applyEffects(Group group, VirtualServerState state, List<PoolEffect> effects) {
         if (effects.contains(new PoolEffect.PoolChanged())) {
-            change(group);
+            updateTables(group);
         }
-        tell(state, effects);
+        notifyEffects(state, effects);
     }
 
     /** Updates the kernel's tables, retrying until that succeeds. */
-    private void change(Group group) {
+    private void updateTables(Group group) {
         try {
             group.tables().serve(group.served());
-        } catch (IOException refused) {
-            LOG.error("the kernel's tables could not be changed: {}", refused.getMessage());
-            var _ = thread.schedule(() -> change(group), RETRY_S, TimeUnit.SECONDS);
+        } catch (IOException e) {
+            LOG.error("the kernel's tables could not be changed: {}", e.getMessage());
+            var _ = thread.schedule(() -> updateTables(group), RETRY_S, TimeUnit.SECONDS);
         }
     }
 
-    private void tell(VirtualServerState state, List<PoolEffect> effects) {
+    private void notifyEffects(VirtualServerState state, List<PoolEffect> effects) {
         VirtualServer server = state.config();
         String name = ServerNames.of(server);
         for (PoolEffect effect : effects) {
@@ -259,24 +259,24 @@ final class Layer4Servers implements Closeable {
                     RealServer real = server.realServers().get(slot);
                     LOG.info("{} added to {}", ServerNames.of(real, server), name);
                     notifier.server(server, real, true);
-                    events.tell(EventKind.SERVER_UP, name + "/" + ServerNames.of(real, server), "");
+                    events.emit(EventKind.SERVER_UP, name + "/" + ServerNames.of(real, server), "");
                 }
                 case PoolEffect.ServerDown(int slot) -> {
                     RealServer real = server.realServers().get(slot);
                     LOG.warn("{} removed from {}", ServerNames.of(real, server), name);
                     notifier.server(server, real, false);
-                    events.tell(
+                    events.emit(
                             EventKind.SERVER_DOWN, name + "/" + ServerNames.of(real, server), "");
                 }
                 case PoolEffect.QuorumGained(long weight) -> {
                     LOG.info("{} has its quorum: weight {}", name, weight);
                     notifier.quorum(server, true);
-                    events.tell(EventKind.SERVERS_BACK, name, "");
+                    events.emit(EventKind.SERVERS_BACK, name, "");
                 }
                 case PoolEffect.QuorumLost(long weight) -> {
                     LOG.warn("{} has lost its quorum: weight {}", name, weight);
                     notifier.quorum(server, false);
-                    events.tell(EventKind.NO_SERVER, name, "");
+                    events.emit(EventKind.NO_SERVER, name, "");
                 }
             }
         }
@@ -288,11 +288,11 @@ final class Layer4Servers implements Closeable {
             return thread.submit(this::snapshot).get();
         } catch (RejectedExecutionException halted) {
             return snapshot();
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();
-        } catch (ExecutionException defect) {
-            throw new IllegalStateException("a report failed", defect);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a report failed", e);
         }
     }
 
@@ -337,8 +337,8 @@ final class Layer4Servers implements Closeable {
         checks.forEach(Thread::interrupt);
         List<Runnable> _ = thread.shutdownNow();
         try {
-            boolean _ = thread.awaitTermination(STOP_PATIENCE_S, TimeUnit.SECONDS);
-        } catch (InterruptedException asked) {
+            boolean _ = thread.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -354,8 +354,8 @@ final class Layer4Servers implements Closeable {
     private static void clear(Group group, List<ServerTables> successors) {
         try {
             group.tables().clear(successors);
-        } catch (IOException refused) {
-            LOG.error("cannot clear the kernel's tables: {}", refused.getMessage());
+        } catch (IOException e) {
+            LOG.error("cannot clear the kernel's tables: {}", e.getMessage());
         }
         group.tables().close();
     }
@@ -366,7 +366,7 @@ final class Layer4Servers implements Closeable {
         halt();
         for (Group group : groups) {
             clear(group, List.of());
-            group.states().forEach(state -> tell(state, state.stop()));
+            group.states().forEach(state -> notifyEffects(state, state.stop()));
         }
         notifier.close();
     }

@@ -44,7 +44,7 @@ public final class Layer4Text {
                 line(
                         out,
                         "  sorry server %s: %s"
-                                .formatted(end(sorry.address(), sorry.port()), state));
+                                .formatted(endpoint(sorry.address(), sorry.port()), state));
             }
         }
         return out.toString();
@@ -68,7 +68,7 @@ public final class Layer4Text {
                             .formatted(quorum.weight(), quorum.hysteresis()));
             SorryServer sorry = config.sorryServer();
             if (sorry != null) {
-                line(out, "   sorry server = %s".formatted(end(sorry.address(), sorry.port())));
+                line(out, "   sorry server = %s".formatted(endpoint(sorry.address(), sorry.port())));
             }
             line(
                     out,
@@ -136,12 +136,12 @@ public final class Layer4Text {
             Layer4Report report,
             String name,
             String help,
-            ToLongFunction<Server> figure) {
+            ToLongFunction<Server> metric) {
         gauge(out, name, help);
         for (Service service : report.services()) {
             for (Server server : service.servers()) {
                 String label = ",real_server=\"" + escaped(server.name(service)) + "\"";
-                sample(out, name, service, label, figure.applyAsLong(server));
+                sample(out, name, service, label, metric.applyAsLong(server));
             }
         }
     }
@@ -162,7 +162,7 @@ public final class Layer4Text {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    private static String end(IpAddress address, int port) {
+    private static String endpoint(IpAddress address, int port) {
         return "[%s]:%d".formatted(address, port);
     }
 
@@ -170,8 +170,8 @@ public final class Layer4Text {
         return on ? "ON" : "OFF";
     }
 
-    private static String lower(Enum<?> word) {
-        return word.name().toLowerCase(Locale.ROOT);
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private static void line(StringBuilder out, String text) {

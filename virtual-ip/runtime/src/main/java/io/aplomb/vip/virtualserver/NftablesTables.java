@@ -74,21 +74,21 @@ final class NftablesTables implements ServerTables {
             create(batch, wanted);
         }
         boolean changed = false;
-        DepartedServers departed = new DepartedServers();
+        UdpFlowCleanup udpCleanup = new UdpFlowCleanup();
         for (Map.Entry<String, Balancer> entry : wanted.entrySet()) {
             Balancer before = applied.get(entry.getKey());
             if (entry.getValue().equals(before)) {
                 continue;
             }
             changed = true;
-            departed.add(before, entry.getValue());
+            udpCleanup.add(before, entry.getValue());
             new BalancerRules(table, entry.getValue()).fill(batch, before);
         }
         if (changed) {
-            refuse(batch, wanted);
+            rejectUnserved(batch, wanted);
             kernel.apply(batch);
             applied.putAll(wanted);
-            departed.forget();
+            udpCleanup.deleteFlows();
         }
     }
 
@@ -141,7 +141,7 @@ final class NftablesTables implements ServerTables {
         for (Balancer balancer : balancers) {
             switch (balancer.match()) {
                 case Match.Mark mark -> send(batch, family, mark);
-                case Match.Addresses addresses when addresses.isOne() && addresses.port() != 0 ->
+                case Match.Addresses addresses when addresses.isSingleAddress() && addresses.port() != 0 ->
                         exact.add(
                                 new SetElement.Decision(
                                         key(addresses), new Verdict.Goto(addresses.name())));
@@ -213,8 +213,8 @@ final class NftablesTables implements ServerTables {
                 steps.add(new Meta(MetaKey.TRANSPORT_PROTOCOL, FIRST));
                 steps.add(new Compare(FIRST, Relation.EQUAL, Bytes.of(new byte[] {protocol})));
                 steps.add(BalancerRules.destination(family, FIRST));
-                steps.add(new Compare(FIRST, Relation.AT_LEAST, octets(addresses.first())));
-                steps.add(new Compare(FIRST, Relation.AT_MOST, octets(addresses.last())));
+                steps.add(new Compare(FIRST, Relation.AT_LEAST, addressBytes(addresses.first())));
+                steps.add(new Compare(FIRST, Relation.AT_MOST, addressBytes(addresses.last())));
                 if (addresses.port() != 0) {
                     byte[] port = {(byte) (addresses.port() >>> 8), (byte) addresses.port()};
                     steps.add(port(FIRST));
@@ -225,12 +225,12 @@ final class NftablesTables implements ServerTables {
         return steps;
     }
 
-    private static Bytes octets(IpAddress address) {
+    private static Bytes addressBytes(IpAddress address) {
         return Bytes.of(address.toBytes());
     }
 
     /** Rejects packets for services without servers, as IPVS does, so that no local program answers them. */
-    private void refuse(Batch batch, Map<String, Balancer> wanted) {
+    private void rejectUnserved(Batch batch, Map<String, Balancer> wanted) {
         List<Family> flushed = new ArrayList<>();
         for (Balancer balancer : wanted.values()) {
             Family family = family(balancer);
@@ -238,7 +238,7 @@ final class NftablesTables implements ServerTables {
                 flushed.add(family);
                 batch.flushChain(family, table, REFUSED);
             }
-            if (balancer.picker() instanceof Picker.Nobody) {
+            if (balancer.picker() instanceof Picker.Reject) {
                 List<Expression> steps = new ArrayList<>(matching(balancer.match(), family));
                 steps.add(new Expression.RejectPort(family));
                 batch.addRule(family, table, REFUSED, steps);

@@ -18,7 +18,7 @@ final class ServerNames {
         }
         return switch (server.services().getFirst()) {
             case Service.Addresses addresses ->
-                    end(addresses.first(), protocol(server), addresses.port());
+                    endpoint(addresses.first(), protocol(server), addresses.port());
             case Service.Mark mark -> "FWM " + mark.mark();
         };
     }
@@ -31,14 +31,14 @@ final class ServerNames {
         if (port == 0 && server.services().getFirst() instanceof Service.Addresses addresses) {
             port = addresses.port();
         }
-        return end(real.address(), marked ? "none" : protocol(server), port);
+        return endpoint(real.address(), marked ? "none" : protocol(server), port);
     }
 
     private static String protocol(VirtualServer server) {
         return server.protocol().name().toLowerCase(Locale.ROOT);
     }
 
-    private static String end(IpAddress address, String protocol, int port) {
+    private static String endpoint(IpAddress address, String protocol, int port) {
         return "[%s]:%s:%d".formatted(address, protocol, port);
     }
 }

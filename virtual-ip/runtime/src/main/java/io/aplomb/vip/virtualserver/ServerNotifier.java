@@ -1,6 +1,6 @@
 package io.aplomb.vip.virtualserver;
 
-import io.aplomb.host.notify.Letter;
+import io.aplomb.host.notify.MailMessage;
 import io.aplomb.vip.mail.Mailer;
 import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.NotifyFifo;
@@ -27,13 +27,13 @@ final class ServerNotifier implements Closeable {
     /** Time limit that keeps a hanging script from blocking later notifications. */
     private static final long SCRIPT_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    private static final long STOP_PATIENCE_S = 5;
+    private static final long STOP_TIMEOUT_S = 5;
 
     private final ScriptRunner runner;
     private final Mailer mailer;
     private final boolean sendsMail;
     private final List<NotifyPipe> pipes = new ArrayList<>();
-    private final ExecutorService order =
+    private final ExecutorService executor =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("layer4-notify").factory());
 
     ServerNotifier(ScriptRunner runner, GlobalDefinitions global) {
@@ -53,7 +53,7 @@ final class ServerNotifier implements Closeable {
     }
 
     void server(VirtualServer server, RealServer real, boolean up) {
-        tell(
+        enqueue(
                 "RS %s %s %s"
                         .formatted(
                                 ServerNames.of(real, server),
@@ -65,7 +65,7 @@ final class ServerNotifier implements Closeable {
                     "Realserver %s of virtual server %s"
                             .formatted(ServerNames.of(real, server), ServerNames.of(server));
             mailer.send(
-                    new Letter(
+                    new MailMessage(
                             subject + (up ? " - UP" : " - DOWN"),
                             up
                                     ? "=> CHECK succeed on service <="
@@ -74,19 +74,19 @@ final class ServerNotifier implements Closeable {
     }
 
     void quorum(VirtualServer server, boolean up) {
-        tell(
+        enqueue(
                 "VS %s %s".formatted(ServerNames.of(server), up ? "UP" : "DOWN"),
                 up ? server.quorum().up() : server.quorum().down());
         if (sendsMail && server.mail()) {
             mailer.send(
-                    new Letter(
+                    new MailMessage(
                             "Virtualserver " + ServerNames.of(server) + (up ? " - UP" : " - DOWN"),
                             up ? "=> Gained quorum <=" : "=> Lost quorum <="));
         }
     }
 
-    private void tell(String line, @Nullable Script script) {
-        order.execute(
+    private void enqueue(String line, @Nullable Script script) {
+        executor.execute(
                 () -> {
                     pipes.forEach(pipe -> pipe.write(line + "\n"));
                     if (script != null) {
@@ -101,7 +101,7 @@ final class ServerNotifier implements Closeable {
             if (!outcome.isSuccess()) {
                 LOG.warn("notify script {}: {}", script.text(), outcome.text());
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -109,12 +109,12 @@ final class ServerNotifier implements Closeable {
     /** Waits a limited time for pending notifications. */
     @Override
     public void close() {
-        order.shutdown();
+        executor.shutdown();
         try {
-            if (!order.awaitTermination(STOP_PATIENCE_S, TimeUnit.SECONDS)) {
-                List<Runnable> _ = order.shutdownNow();
+            if (!executor.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
+                List<Runnable> _ = executor.shutdownNow();
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         pipes.forEach(NotifyPipe::close);

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.net.Socket;
 
 /** {@code TCP_CHECK}: succeeds if a connection can be established. */
-record TcpCheck(Checker.Tcp config) implements Check {
+record TcpCheck(Checker.Tcp config) implements RealServerCheck {
 
     @Override
     public Result run() throws IOException {
-        try (Socket socket = Connections.open(config.target())) {
+        try (Socket socket = CheckConnections.open(config.target())) {
             // Close with a reset, so that no connection state lingers on the server.
             socket.setSoLinger(true, 0);
-            return Result.good("connected");
+            return Result.passed("connected");
         }
     }
 }

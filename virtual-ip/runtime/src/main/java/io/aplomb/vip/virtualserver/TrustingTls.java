@@ -1,6 +1,6 @@
 package io.aplomb.vip.virtualserver;
 
-import io.aplomb.host.security.TrustEverybody;
+import io.aplomb.host.security.InsecureTrustManager;
 import io.aplomb.vip.model.Checker.Target;
 import java.io.IOException;
 import java.net.Socket;
@@ -24,7 +24,7 @@ final class TrustingTls {
     private static SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new TrustEverybody()}, new SecureRandom());
+            context.init(null, new TrustManager[] {new InsecureTrustManager()}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("TLS is not available", impossible);
@@ -51,8 +51,8 @@ final class TrustingTls {
         int colon = virtualHost.lastIndexOf(':');
         try {
             return new SNIHostName(colon < 0 ? virtualHost : virtualHost.substring(0, colon));
-        } catch (IllegalArgumentException notOne) {
-            throw new IOException("enable_sni: invalid host name: " + virtualHost, notOne);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("enable_sni: invalid host name: " + virtualHost, e);
         }
     }
 }

@@ -54,7 +54,7 @@ class VrrpArgumentsTest {
     }
 
     @Test
-    void log_goesWhereSomebodyReadsIt() throws Exception {
+    void log_destination_dependsOnForegroundAndOptions() throws Exception {
         LogOptions usual = parse("-nlD", "-P").log();
         assertThat(usual.syslog(false)).isEmpty();
         assertThat(usual.onConsole(false)).isTrue();
@@ -78,15 +78,15 @@ class VrrpArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({"0, 16", "local7, 23", "user, 1", "DAEMON, 3"})
-    void facility_isThatOfKeepalived(String word, int number) throws Exception {
-        assertThat(parse("--log-facility", word).log().facility()).hasValue(number);
-        assertThat(parse("-S" + word).log().facility()).hasValue(number);
+    void facility_isThatOfKeepalived(String argument, int number) throws Exception {
+        assertThat(parse("--log-facility", argument).log().facility()).hasValue(number);
+        assertThat(parse("-S" + argument).log().facility()).hasValue(number);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"8", "local8", "mail", "-1"})
-    void facility_thatKeepalivedHasNot_isRefused(String word) {
-        assertThatThrownBy(() -> parse("-S", word)).isInstanceOf(UsageException.class);
+    void facility_thatKeepalivedHasNot_isRefused(String argument) {
+        assertThatThrownBy(() -> parse("-S", argument)).isInstanceOf(UsageException.class);
     }
 
     @Test

@@ -41,13 +41,13 @@ class VrrpRunTest {
             }
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
-    void check_advisesWhereAWeightFightsNopreempt() throws Exception {
+    void check_weightWithNopreempt_givesAdvice() throws Exception {
         assertThat(check(NOPREEMPT_WITH_WEIGHT, Map.of())).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("keepalived.conf:9:")
@@ -64,7 +64,7 @@ class VrrpRunTest {
     }
 
     @Test
-    void language_ofTheOptionCountsMore() throws Exception {
+    void language_optionOverridesEnvironment() throws Exception {
         assertThat(check(NOPREEMPT_WITH_WEIGHT, Map.of("LANG", "fr_FR"), "--lang=en")).isZero();
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("has a weight");
     }
@@ -79,8 +79,8 @@ class VrrpRunTest {
 
     private int check(String configuration, Map<String, String> environment, String... more)
             throws Exception {
-        Path file = Files.writeString(folder.resolve("keepalived.conf"), configuration);
-        List<String> words =
+        Path file = Files.writeString(directory.resolve("keepalived.conf"), configuration);
+        List<String> arguments =
                 Stream.concat(Stream.of("-t", "-f", file.toString()), Stream.of(more)).toList();
         return new VrrpRun(
                         environment,
@@ -91,6 +91,6 @@ class VrrpRunTest {
                         },
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8))
-                .run(words);
+                .run(arguments);
     }
 }

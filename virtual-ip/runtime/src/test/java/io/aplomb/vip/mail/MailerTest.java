@@ -2,8 +2,8 @@ package io.aplomb.vip.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.host.notify.Letter;
-import io.aplomb.testkit.MailServer;
+import io.aplomb.host.notify.MailMessage;
+import io.aplomb.testkit.FakeSmtpServer;
 import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.GlobalDefinitions.Mail;
 import java.time.Duration;
@@ -16,20 +16,20 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class MailerTest {
 
-    private static final Letter LETTER =
-            new Letter(
+    private static final MailMessage MESSAGE =
+            new MailMessage(
                     "VRRP Instance A - Entering MASTER state",
                     "=> VRRP Instance is now owning VRRP VIPs <=");
-    private static final Letter OTHER = new Letter("other", "=> text <=");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final MailMessage OTHER = new MailMessage("other", "=> text <=");
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<Duration> NO_PAUSES = List.of(Duration.ZERO, Duration.ZERO);
 
     @Test
-    void letter_arrivesAsKeepalivedWritesIt() throws Exception {
-        try (MailServer server = new MailServer();
+    void message_hasKeepalivedFormat() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
                 Mailer mailer =
-                        new Mailer(global(server.port(), "me@example.org"), NO_PAUSES, PATIENCE)) {
-            mailer.send(LETTER);
+                        new Mailer(global(server.port(), "me@example.org"), NO_PAUSES, TIMEOUT)) {
+            mailer.send(MESSAGE);
             assertThat(server.next())
                     .contains(
                             "EHLO helo.example.org",
@@ -50,31 +50,31 @@ class MailerTest {
 
     @Test
     void sender_unlessNamed_isOfThisMachine() throws Exception {
-        try (MailServer server = new MailServer();
+        try (FakeSmtpServer server = new FakeSmtpServer();
                 Mailer mailer = mailer(server)) {
-            mailer.send(LETTER);
+            mailer.send(MESSAGE);
             assertThat(server.next()).anyMatch(line -> line.startsWith("MAIL FROM:<keepalived@"));
         }
     }
 
     @Test
-    void server_thatHasNoTime_isTriedAgain_andLettersStayInOrder() throws Exception {
-        try (MailServer server = new MailServer();
+    void busyServer_isRetried_andOrderIsKept() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
                 Mailer mailer = mailer(server)) {
-            server.beBusy(2);
-            mailer.send(LETTER);
+            server.rejectAsBusy(2);
+            mailer.send(MESSAGE);
             mailer.send(OTHER);
-            assertThat(server.next()).contains("Subject: [LB1] " + LETTER.subject());
+            assertThat(server.next()).contains("Subject: [LB1] " + MESSAGE.subject());
             assertThat(server.next()).contains("Subject: [LB1] other");
         }
     }
 
     @Test
-    void recipient_thatIsRefused_doesNotKeepTheNewsFromTheOther() throws Exception {
-        try (MailServer server = new MailServer();
+    void rejectedRecipient_doesNotBlockOthers() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
                 Mailer mailer = mailer(server)) {
             server.refuse("a@example.org");
-            mailer.send(LETTER);
+            mailer.send(MESSAGE);
             mailer.send(OTHER);
             assertThat(server.next()).contains("RCPT TO:<b@example.org>", "DATA");
             assertThat(server.next()).as("sent once").contains("Subject: [LB1] other");
@@ -83,13 +83,13 @@ class MailerTest {
 
     @Test
     void configuration_thatChanges_countsFromThenOn() throws Exception {
-        try (MailServer former = new MailServer();
-                MailServer latter = new MailServer();
+        try (FakeSmtpServer former = new FakeSmtpServer();
+                FakeSmtpServer latter = new FakeSmtpServer();
                 Mailer mailer = mailer(former)) {
-            mailer.send(LETTER);
-            mailer.become(global(latter.port(), null));
+            mailer.send(MESSAGE);
+            mailer.reconfigure(global(latter.port(), null));
             mailer.send(OTHER);
-            assertThat(former.next()).contains("Subject: [LB1] " + LETTER.subject());
+            assertThat(former.next()).contains("Subject: [LB1] " + MESSAGE.subject());
             assertThat(latter.next()).contains("Subject: [LB1] other");
             assertThat(former.isEmpty()).isTrue();
         }
@@ -97,11 +97,11 @@ class MailerTest {
 
     @Test
     void close_sendsWhatWaits_andNothingAfterwards() throws Exception {
-        try (MailServer server = new MailServer()) {
+        try (FakeSmtpServer server = new FakeSmtpServer()) {
             Mailer mailer = mailer(server);
-            mailer.send(LETTER);
+            mailer.send(MESSAGE);
             mailer.close();
-            assertThat(server.next()).contains("Subject: [LB1] " + LETTER.subject());
+            assertThat(server.next()).contains("Subject: [LB1] " + MESSAGE.subject());
             mailer.send(OTHER);
             mailer.close();
             assertThat(server.isEmpty()).isTrue();
@@ -111,20 +111,20 @@ class MailerTest {
     @Test
     void close_inAPause_triesOnceMoreAtOnce_andSendsWhatWaited() throws Exception {
         List<Duration> anHour = List.of(Duration.ofHours(1));
-        try (MailServer server = new MailServer()) {
-            server.beBusy(1);
-            Mailer mailer = new Mailer(global(server.port(), null), anHour, PATIENCE);
-            mailer.send(LETTER);
+        try (FakeSmtpServer server = new FakeSmtpServer()) {
+            server.rejectAsBusy(1);
+            Mailer mailer = new Mailer(global(server.port(), null), anHour, TIMEOUT);
+            mailer.send(MESSAGE);
             mailer.send(OTHER);
-            server.awaitTurnedAway();
+            server.awaitRejection();
             mailer.close();
-            assertThat(server.next()).contains("Subject: [LB1] " + LETTER.subject());
+            assertThat(server.next()).contains("Subject: [LB1] " + MESSAGE.subject());
             assertThat(server.next()).contains("Subject: [LB1] other");
         }
     }
 
-    private static Mailer mailer(MailServer server) {
-        return new Mailer(global(server.port(), null), NO_PAUSES, PATIENCE);
+    private static Mailer mailer(FakeSmtpServer server) {
+        return new Mailer(global(server.port(), null), NO_PAUSES, TIMEOUT);
     }
 
     private static GlobalDefinitions global(int port, @Nullable String from) {

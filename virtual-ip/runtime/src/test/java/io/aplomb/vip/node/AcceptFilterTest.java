@@ -9,9 +9,9 @@ import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.nftables.Batch;
 import io.aplomb.linux.nftables.Family;
 import io.aplomb.linux.nftables.NfTables;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
-import io.aplomb.vip.node.AcceptRules.Refused;
+import io.aplomb.vip.node.AcceptRules.BlockedAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,8 +36,8 @@ class AcceptFilterTest {
     private static final int LONG_MS = 60_000;
 
     @BeforeEach
-    void rights() {
-        RequiredRights.root();
+    void requirePrivileges() {
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
         var _ = RequiredTool.path("nft");
     }
@@ -163,9 +163,9 @@ class AcceptFilterTest {
                 .isInstanceOf(SocketTimeoutException.class);
     }
 
-    private static List<Refused> refused(String... addresses) {
+    private static List<BlockedAddress> refused(String... addresses) {
         return Arrays.stream(addresses)
-                .map(text -> new Refused(Objects.requireNonNull(IpAddress.parse(text)), 1))
+                .map(text -> new BlockedAddress(Objects.requireNonNull(IpAddress.parse(text)), 1))
                 .toList();
     }
 

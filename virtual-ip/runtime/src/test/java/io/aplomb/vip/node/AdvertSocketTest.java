@@ -8,9 +8,9 @@ import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.FrameSocket;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.netlink.Network;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
-import io.aplomb.vip.node.AdvertSocket.Heard;
+import io.aplomb.vip.node.AdvertSocket.Packet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +28,8 @@ class AdvertSocketTest {
     private static final byte[] ANOTHER = {0x31, 52, 100, 1};
 
     @BeforeEach
-    void rights() {
-        RequiredRights.root();
+    void requirePrivileges() {
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
     }
 
@@ -40,11 +40,11 @@ class AdvertSocketTest {
             NetworkThread.connect(here, there);
             here.ip("addr add 192.0.2.1/24 dev left");
             there.ip("addr add 192.0.2.2/24 dev right");
-            Heard heard = exchange(here, there, "192.0.2.1", "192.0.2.2", GROUP_V4, false);
-            assertThat(heard.payload()).containsExactly(OURS);
-            assertThat(heard.source()).isEqualTo(ip("192.0.2.1"));
-            assertThat(heard.destination()).isEqualTo(GROUP_V4);
-            assertThat(heard.ttl()).isEqualTo(255);
+            Packet received = exchange(here, there, "192.0.2.1", "192.0.2.2", GROUP_V4, false);
+            assertThat(received.payload()).containsExactly(OURS);
+            assertThat(received.source()).isEqualTo(ip("192.0.2.1"));
+            assertThat(received.destination()).isEqualTo(GROUP_V4);
+            assertThat(received.ttl()).isEqualTo(255);
         }
     }
 
@@ -55,10 +55,10 @@ class AdvertSocketTest {
             NetworkThread.connect(here, there);
             here.ip("addr add 192.0.2.1/24 dev left");
             there.ip("addr add 192.0.2.2/24 dev right");
-            Heard heard = exchange(here, there, "192.0.2.1", "192.0.2.2", GROUP_V4, true);
-            assertThat(heard.payload()).containsExactly(OURS);
-            assertThat(heard.destination()).isEqualTo(ip("192.0.2.2"));
-            assertThat(heard.ttl()).isEqualTo(255);
+            Packet received = exchange(here, there, "192.0.2.1", "192.0.2.2", GROUP_V4, true);
+            assertThat(received.payload()).containsExactly(OURS);
+            assertThat(received.destination()).isEqualTo(ip("192.0.2.2"));
+            assertThat(received.ttl()).isEqualTo(255);
         }
     }
 
@@ -69,16 +69,16 @@ class AdvertSocketTest {
             NetworkThread.connect(here, there);
             here.ip("addr add fe80::1/64 dev left nodad");
             there.ip("addr add fe80::2/64 dev right nodad");
-            Heard heard = exchange(here, there, "fe80::1", "fe80::2", GROUP_V6, false);
-            assertThat(heard.payload()).containsExactly(OURS);
-            assertThat(heard.source()).isEqualTo(ip("fe80::1"));
-            assertThat(heard.destination()).isEqualTo(GROUP_V6);
-            assertThat(heard.ttl()).isEqualTo(255);
+            Packet received = exchange(here, there, "fe80::1", "fe80::2", GROUP_V6, false);
+            assertThat(received.payload()).containsExactly(OURS);
+            assertThat(received.source()).isEqualTo(ip("fe80::1"));
+            assertThat(received.destination()).isEqualTo(GROUP_V6);
+            assertThat(received.ttl()).isEqualTo(255);
         }
     }
 
     @Test
-    void announcements_mendTheNeighboursCaches() throws Exception {
+    void announcements_updateNeighbourCaches() throws Exception {
         try (NetworkThread here = new NetworkThread();
                 NetworkThread there = new NetworkThread()) {
             NetworkThread.connect(here, there);
@@ -115,7 +115,7 @@ class AdvertSocketTest {
         assertThat(neighbours).doesNotContain("02:00:00:00:00:99");
     }
 
-    private static Heard exchange(
+    private static Packet exchange(
             NetworkThread here,
             NetworkThread there,
             String source,
@@ -123,18 +123,18 @@ class AdvertSocketTest {
             IpAddress group,
             boolean unicast)
             throws Exception {
-        AdvertSocket hearing = there.run(() -> open("right", destination, group, source, unicast));
-        AdvertSocket speaking = here.run(() -> open("left", source, group, destination, unicast));
-        try (hearing;
-                speaking;
+        AdvertSocket receiver = there.run(() -> open("right", destination, group, source, unicast));
+        AdvertSocket sender = here.run(() -> open("left", source, group, destination, unicast));
+        try (receiver;
+                sender;
                 Poller poller = Poller.open()) {
-            speaking.send(ANOTHER, speaking.path().destinations().getFirst());
-            speaking.send(OURS, speaking.path().destinations().getFirst());
-            assertThat(poller.await(List.of(hearing.fd()), SECONDS.toNanos(30))).isNotEmpty();
-            Optional<Heard> heard = hearing.receive();
-            assertThat(hearing.receive()).isEmpty();
-            assertThat(speaking.receive()).isEmpty();
-            return heard.orElseThrow();
+            sender.send(ANOTHER, sender.path().destinations().getFirst());
+            sender.send(OURS, sender.path().destinations().getFirst());
+            assertThat(poller.await(List.of(receiver.fd()), SECONDS.toNanos(30))).isNotEmpty();
+            Optional<Packet> received = receiver.receive();
+            assertThat(receiver.receive()).isEmpty();
+            assertThat(sender.receive()).isEmpty();
+            return received.orElseThrow();
         }
     }
 

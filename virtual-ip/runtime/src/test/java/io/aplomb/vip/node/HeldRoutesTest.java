@@ -12,9 +12,9 @@ import io.aplomb.linux.netlink.NetworkEvents;
 import io.aplomb.linux.netlink.Route;
 import io.aplomb.linux.netlink.RouteKey;
 import io.aplomb.linux.netlink.Routes;
-import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
-import io.aplomb.vip.node.HeldRoutes.Wanted;
+import io.aplomb.vip.node.HeldRoutes.DesiredRoute;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -30,8 +30,8 @@ class HeldRoutesTest {
     private static final int MAIN = 254;
 
     @BeforeEach
-    void rights() {
-        RequiredRights.root();
+    void requirePrivileges() {
+        RequiredPrivileges.root();
         var _ = RequiredTool.path("ip");
     }
 
@@ -42,8 +42,8 @@ class HeldRoutesTest {
             machine.run(
                     () -> {
                         try (HeldRoutes routes = held()) {
-                            Wanted first = wanted("10.1.0.0/16", true);
-                            Wanted second = wanted("10.2.0.0/16", true);
+                            DesiredRoute first = wanted("10.1.0.0/16", true);
+                            DesiredRoute second = wanted("10.2.0.0/16", true);
                             routes.set("A", List.of(first, second));
                             assertThat(show()).contains("10.1.0.0/16", "10.2.0.0/16");
                             routes.set("A", List.of(second, wanted("2001:db8:1::/64", true)));
@@ -61,7 +61,7 @@ class HeldRoutesTest {
     }
 
     @Test
-    void trackedRoute_thatSomebodyRemoves_isSetAgain() throws Exception {
+    void trackedRoute_removedExternally_isRestored() throws Exception {
         try (NetworkThread machine = machine()) {
             machine.run(
                     () -> {
@@ -85,7 +85,7 @@ class HeldRoutesTest {
                                 for (NetworkEvent event : events.take()) {
                                     if (event instanceof NetworkEvent.RouteGone(RouteKey key)) {
                                         assertThat(key.protocol()).isEqualTo(HeldRoutes.PROTOCOL);
-                                        routes.gone(key);
+                                        routes.onRouteDeleted(key);
                                         gone++;
                                     }
                                 }
@@ -144,12 +144,12 @@ class HeldRoutesTest {
     }
 
     @Test
-    void ownerDies_guardRemovesRoutes() throws Exception {
+    void ownerDies_routesAreRemoved() throws Exception {
         try (NetworkThread machine = machine()) {
-            Guard guard =
+            AddressCleanupProcess cleanup =
                     machine.run(
                             () -> {
-                                Guard started = Guard.start();
+                                AddressCleanupProcess started = AddressCleanupProcess.start();
                                 HeldRoutes routes = new HeldRoutes(Routes.open(), started);
                                 routes.set(
                                         "A",
@@ -163,7 +163,7 @@ class HeldRoutesTest {
                                 return started;
                             });
             machine.ip("route add 10.2.0.0/16 dev left proto 171");
-            guard.ownerDied();
+            cleanup.closePipe();
             String left;
             do {
                 left = machine.ip(OURS) + machine.ip("-6 " + OURS);
@@ -182,10 +182,10 @@ class HeldRoutesTest {
     }
 
     private static HeldRoutes held() throws Exception {
-        return new HeldRoutes(Routes.open(), Guard.start());
+        return new HeldRoutes(Routes.open(), AddressCleanupProcess.start());
     }
 
-    private static Wanted wanted(String destination, boolean tracked) throws Exception {
+    private static DesiredRoute wanted(String destination, boolean tracked) throws Exception {
         int link;
         try (Network network = Network.open()) {
             link = network.link("left").orElseThrow().index();
@@ -193,7 +193,7 @@ class HeldRoutesTest {
         IpNetwork network = Objects.requireNonNull(IpNetwork.parse(destination));
         RouteKey key = new RouteKey(1, network, MAIN, 0, 0, HeldRoutes.PROTOCOL);
         Route route = new Route(key, 0, null, 0, List.of(new Route.Hop(null, link, 1, false)));
-        return new Wanted(route, false, tracked);
+        return new DesiredRoute(route, false, tracked);
     }
 
     private static String show() throws Exception {
@@ -204,10 +204,10 @@ class HeldRoutesTest {
         return ip("-6 " + OURS);
     }
 
-    private static String ip(String words) throws Exception {
-        Process process = new ProcessBuilder(("ip " + words).split(" ")).start();
+    private static String ip(String arguments) throws Exception {
+        Process process = new ProcessBuilder(("ip " + arguments).split(" ")).start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("ip %s", words).isZero();
+        assertThat(process.waitFor()).as("ip %s", arguments).isZero();
         return out;
     }
 }

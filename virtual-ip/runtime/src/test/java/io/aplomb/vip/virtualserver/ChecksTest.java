@@ -14,7 +14,7 @@ import io.aplomb.vip.model.Checker.Target;
 import io.aplomb.vip.model.Checker.Timing;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.node.ScriptRunner;
-import io.aplomb.vip.virtualserver.Check.Result;
+import io.aplomb.vip.virtualserver.RealServerCheck.Result;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -41,7 +41,7 @@ class ChecksTest {
     private static final String DIGEST = "661d154abfc42a49970f3d53b758fd50";
 
     @Test
-    void tcp_connects_orSaysWhyNot() throws Exception {
+    void tcp_connectsOrReportsReason() throws Exception {
         int port;
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             port = server.getLocalPort();
@@ -53,7 +53,7 @@ class ChecksTest {
     }
 
     @Test
-    void http_judgesStatusDigestAndPattern() throws Exception {
+    void http_checksStatusDigestAndPattern() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 5);
         try {
             server.createContext(
@@ -94,14 +94,14 @@ class ChecksTest {
     }
 
     @Test
-    void dns_judgesTheAnswersCode() throws Exception {
-        assertThat(askedOf(0x8180).success()).isTrue();
-        assertThat(askedOf(0x8183).text()).isEqualTo("answered with error 3");
-        assertThat(askedOf(0x0100).text()).isEqualTo("received a query instead of a response");
+    void dns_checksResponseCode() throws Exception {
+        assertThat(checkWithResponseFlags(0x8180).success()).isTrue();
+        assertThat(checkWithResponseFlags(0x8183).text()).isEqualTo("answered with error 3");
+        assertThat(checkWithResponseFlags(0x0100).text()).isEqualTo("received a query instead of a response");
     }
 
     @Test
-    void misc_judgesTheExitStatus_andPassesItOn() throws Exception {
+    void misc_checksAndReturnsExitStatus() throws Exception {
         assertThat(misc("exit 0", false).success()).isTrue();
         assertThat(misc("exit 1", true).success()).isFalse();
         assertThat(misc("exit 3", false).success()).isFalse();
@@ -117,7 +117,7 @@ class ChecksTest {
     }
 
     /** Runs the DNS check against a server that responds with these flags. */
-    private static Result askedOf(int flags) throws Exception {
+    private static Result checkWithResponseFlags(int flags) throws Exception {
         try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             FutureTask<Boolean> answering =
                     new FutureTask<>(

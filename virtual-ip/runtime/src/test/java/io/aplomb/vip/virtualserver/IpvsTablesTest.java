@@ -31,7 +31,7 @@ class IpvsTablesTest {
 
     /** Fake that records the commands it receives. */
     private static final class FakeTable implements IpvsTable {
-        private final List<String> told = new ArrayList<>();
+        private final List<String> commands = new ArrayList<>();
         private final List<IpvsService> services = new ArrayList<>();
         private final List<IpvsDestination> destinations = new ArrayList<>();
 
@@ -46,9 +46,9 @@ class IpvsTablesTest {
             return destination.address() + "*" + destination.weight();
         }
 
-        private List<String> take() {
-            List<String> all = List.copyOf(told);
-            told.clear();
+        private List<String> drainCommands() {
+            List<String> all = List.copyOf(commands);
+            commands.clear();
             return all;
         }
 
@@ -64,37 +64,37 @@ class IpvsTablesTest {
 
         @Override
         public void add(IpvsService service) {
-            told.add("add %s %s".formatted(name(service), service.scheduler()));
+            commands.add("add %s %s".formatted(name(service), service.scheduler()));
         }
 
         @Override
         public void change(IpvsService service) {
-            told.add("change %s %s".formatted(name(service), service.scheduler()));
+            commands.add("change %s %s".formatted(name(service), service.scheduler()));
         }
 
         @Override
         public void remove(IpvsService service) {
-            told.add("remove " + name(service));
+            commands.add("remove " + name(service));
         }
 
         @Override
         public void add(IpvsService to, IpvsDestination destination) {
-            told.add("add " + name(destination));
+            commands.add("add " + name(destination));
         }
 
         @Override
         public void change(IpvsService of, IpvsDestination destination) {
-            told.add("change " + name(destination));
+            commands.add("change " + name(destination));
         }
 
         @Override
         public void remove(IpvsService from, IpvsDestination destination) {
-            told.add("remove " + name(destination));
+            commands.add("remove " + name(destination));
         }
 
         @Override
         public void flush() {
-            told.add("flush");
+            commands.add("flush");
         }
 
         @Override
@@ -104,15 +104,15 @@ class IpvsTablesTest {
     @Test
     void serve_addsWhatIsNew_changesWeights_andRemovesLast() throws Exception {
         tables.serve(List.of(served(null, target(0, 1), target(1, 2))));
-        assertThat(kernel.take())
+        assertThat(kernel.drainCommands())
                 .containsExactly("add 10.0.0.1:80 wlc", "add 10.1.0.0*1", "add 10.1.0.1*2");
         tables.serve(List.of(served(null, target(1, 0), target(2, 1))));
-        assertThat(kernel.take())
+        assertThat(kernel.drainCommands())
                 .containsExactly("change 10.1.0.1*0", "add 10.1.0.2*1", "remove 10.1.0.0*1");
         tables.serve(List.of(served(null, target(1, 0), target(2, 1))));
-        assertThat(kernel.take()).isEmpty();
+        assertThat(kernel.drainCommands()).isEmpty();
         tables.clear(List.of());
-        assertThat(kernel.take()).containsExactly("remove 10.0.0.1:80");
+        assertThat(kernel.drainCommands()).containsExactly("remove 10.0.0.1:80");
     }
 
     @Test
@@ -122,7 +122,7 @@ class IpvsTablesTest {
         kernel.destinations.add(destination(0, 1));
         kernel.destinations.add(destination(9, 1));
         tables.serve(List.of(wanted));
-        assertThat(kernel.take())
+        assertThat(kernel.drainCommands())
                 .containsExactly("change 10.0.0.1:80 wlc", "add 10.1.0.1*1", "remove 10.1.0.9*1");
     }
 
@@ -130,9 +130,9 @@ class IpvsTablesTest {
     void flush_atStartAndStop_emptiesTheTable() throws Exception {
         IpvsTables flushing = new IpvsTables(kernel, global(true));
         flushing.serve(List.of(served(null, target(0, 1))));
-        assertThat(kernel.take()).startsWith("flush");
+        assertThat(kernel.drainCommands()).startsWith("flush");
         flushing.clear(List.of());
-        assertThat(kernel.take()).containsExactly("flush");
+        assertThat(kernel.drainCommands()).containsExactly("flush");
     }
 
     @Test
@@ -140,18 +140,18 @@ class IpvsTablesTest {
         tables.serve(List.of(served(null, target(0, 1))));
         IpvsTables successor = new IpvsTables(kernel, global(false));
         successor.serve(List.of(served(null, target(0, 1))));
-        var _ = kernel.take();
+        var _ = kernel.drainCommands();
         tables.clear(List.of(successor));
-        assertThat(kernel.take()).isEmpty();
+        assertThat(kernel.drainCommands()).isEmpty();
     }
 
     @Test
-    void service_saysPersistenceAndOptions() throws Exception {
+    void service_encodesPersistenceAndOptions() throws Exception {
         Persistence persistence = new Persistence(50_000_000_000L, 24);
         tables.serve(List.of(served(persistence, target(0, 1))));
-        assertThat(kernel.take()).hasSize(2);
+        assertThat(kernel.drainCommands()).hasSize(2);
         tables.serve(List.of(served(null, target(0, 1))));
-        assertThat(kernel.take()).containsExactly("change 10.0.0.1:80 wlc");
+        assertThat(kernel.drainCommands()).containsExactly("change 10.0.0.1:80 wlc");
     }
 
     private static VirtualServerDefaults global(boolean flush) {

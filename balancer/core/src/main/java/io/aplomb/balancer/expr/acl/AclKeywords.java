@@ -68,7 +68,7 @@ public final class AclKeywords {
     private static void text(NavigableMap<String, Derivative> all, String name, String fetch) {
         all.put(name, new Derivative(fetch, MatchMethod.STR));
         for (MatchMethod method : TEXT_METHODS) {
-            all.put(name + "_" + method.word(), new Derivative(fetch, method));
+            all.put(name + "_" + method.keyword(), new Derivative(fetch, method));
         }
     }
 }

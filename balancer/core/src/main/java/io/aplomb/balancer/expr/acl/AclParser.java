@@ -1,7 +1,7 @@
 package io.aplomb.balancer.expr.acl;
 
 import io.aplomb.balancer.expr.SampleExpression;
-import io.aplomb.balancer.expr.Word;
+import io.aplomb.balancer.expr.ExpressionToken;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.BadPatternException;
 import io.aplomb.balancer.expr.pattern.IntegerOperator;
@@ -38,20 +38,20 @@ public final class AclParser {
                                                 || "-_.:".indexOf(c) >= 0);
     }
 
-    /** Compiles a criterion. @param words the tokens, starting with the expression @return the criterion, or null after reporting an error */
-    public @Nullable Criterion parse(List<Word> words, SourcePosition position, Diagnostics out) {
-        if (words.isEmpty()) {
+    /** Compiles a criterion. @param tokens the tokens, starting with the expression @return the criterion, or null after reporting an error */
+    public @Nullable Criterion parse(List<ExpressionToken> tokens, SourcePosition position, Diagnostics out) {
+        if (tokens.isEmpty()) {
             out.error(position, 0, "missing ACL criterion");
             return null;
         }
-        Compilation compilation = new Compilation(words, out);
+        Compilation compilation = new Compilation(tokens, out);
         return compilation.expression() && compilation.flags() && compilation.patterns()
-                ? compilation.finished()
+                ? compilation.build()
                 : null;
     }
 
     private final class Compilation {
-        private final List<Word> words;
+        private final List<ExpressionToken> tokens;
         private final Diagnostics out;
         private final List<PatternView> views = new ArrayList<>();
         private @Nullable SampleExpression expression;
@@ -64,22 +64,22 @@ public final class AclParser {
         private boolean flagsEnded;
         private int at = 1;
 
-        Compilation(List<Word> words, Diagnostics out) {
-            this.words = words;
+        Compilation(List<ExpressionToken> tokens, Diagnostics out) {
+            this.tokens = tokens;
             this.out = out;
         }
 
         /** Parses the first token: a fetch, or a derived keyword that implies a matching method. */
         boolean expression() {
-            Word word = words.getFirst();
-            String text = word.text();
+            ExpressionToken token = tokens.getFirst();
+            String text = token.text();
             int end = 0;
             while (end < text.length() && text.charAt(end) != '(' && text.charAt(end) != ',') {
                 end++;
             }
             AclKeywords.Derivative derivative = AclKeywords.find(text.substring(0, end));
             String compiled = derivative == null ? text : derivative.fetch() + text.substring(end);
-            expression = samples.read(compiled, word.position(), out);
+            expression = samples.read(compiled, token.position(), out);
             if (expression == null) {
                 return false;
             }
@@ -93,8 +93,8 @@ public final class AclParser {
         }
 
         boolean flags() {
-            while (at < words.size() && words.get(at).text().startsWith("-")) {
-                Word flag = words.get(at++);
+            while (at < tokens.size() && tokens.get(at).text().startsWith("-")) {
+                ExpressionToken flag = tokens.get(at++);
                 switch (flag.text()) {
                     case "--" -> {
                         flagsEnded = true;
@@ -121,12 +121,12 @@ public final class AclParser {
             return true;
         }
 
-        private boolean flagWithValue(Word flag) {
-            if (at == words.size()) {
+        private boolean flagWithValue(ExpressionToken flag) {
+            if (at == tokens.size()) {
                 out.error(flag.position(), 2, "missing value after '" + flag.text() + "'");
                 return false;
             }
-            Word value = words.get(at++);
+            ExpressionToken value = tokens.get(at++);
             return switch (flag.text()) {
                 case "-m" -> method(flag, value);
                 case "-f" -> file(value);
@@ -134,7 +134,7 @@ public final class AclParser {
             };
         }
 
-        private boolean method(Word flag, Word value) {
+        private boolean method(ExpressionToken flag, ExpressionToken value) {
             if (patternsSeen) {
                 out.error(
                         flag.position(),
@@ -145,17 +145,17 @@ public final class AclParser {
             MatchMethod wanted = MatchMethod.of(value.text());
             if (wanted == null) {
                 List<String> known =
-                        Arrays.stream(MatchMethod.values()).map(MatchMethod::word).toList();
+                        Arrays.stream(MatchMethod.values()).map(MatchMethod::keyword).toList();
                 String message = "unknown matching method '" + value.text() + "'";
                 int width = value.text().length();
                 Suggestions.nearest(value.text(), known)
                         .ifPresentOrElse(
-                                near ->
+                                suggestion ->
                                         out.error(
                                                 value.position(),
                                                 width,
                                                 message,
-                                                "did you mean '" + near + "'?"),
+                                                "did you mean '" + suggestion + "'?"),
                                 () -> out.error(value.position(), width, message));
                 return false;
             }
@@ -165,14 +165,14 @@ public final class AclParser {
                         value.position(),
                         value.text().length(),
                         "matching method '%s' cannot be used with fetch keyword '%s' (%s)"
-                                .formatted(value.text(), words.getFirst().text(), type.label()));
+                                .formatted(value.text(), tokens.getFirst().text(), type.label()));
                 return false;
             }
             method = wanted;
             return true;
         }
 
-        private boolean number(Word value) {
+        private boolean number(ExpressionToken value) {
             if (!value.text().matches("\\d{1,9}")) {
                 out.error(value.position(), value.text().length(), "-u takes a number");
                 return false;
@@ -181,13 +181,13 @@ public final class AclParser {
             return true;
         }
 
-        private boolean file(Word value) {
+        private boolean file(ExpressionToken value) {
             if (!methodKnown() || method == null) {
                 return false;
             }
             try {
-                SourcePosition user = words.getFirst().position();
-                PatternSet set = samples.patterns().ofAcl(value.text(), mapFiles, user);
+                SourcePosition usedAt = tokens.getFirst().position();
+                PatternSet set = samples.patterns().ofAcl(value.text(), mapFiles, usedAt);
                 if (set == null) {
                     out.error(
                             value.position(),
@@ -199,12 +199,12 @@ public final class AclParser {
                 views.add(set.view(method, ignoreCase, null));
                 patternsSeen = true;
                 return true;
-            } catch (BadPatternException wrong) {
+            } catch (BadPatternException e) {
                 SourcePosition where =
-                        wrong.line() == 0
+                        e.line() == 0
                                 ? value.position()
-                                : new SourcePosition(value.text(), wrong.line(), 1);
-                out.error(where, 0, wrong.reason());
+                                : new SourcePosition(value.text(), e.line(), 1);
+                out.error(where, 0, e.reason());
                 return false;
             }
         }
@@ -213,27 +213,27 @@ public final class AclParser {
             if (!methodKnown() || method == null) {
                 return false;
             }
-            Word first = words.getFirst();
-            PatternSet set = samples.patterns().written(first.text(), id, first.position());
+            ExpressionToken first = tokens.getFirst();
+            PatternSet set = samples.patterns().inline(first.text(), id, first.position());
             IntegerOperator operator = null;
             try {
                 views.add(set.view(method, ignoreCase, null));
             } catch (BadPatternException impossible) {
                 throw new IllegalStateException("an empty set has no patterns", impossible);
             }
-            while (at < words.size()) {
-                Word word = words.get(at++);
-                IntegerOperator found = takesOperators() ? IntegerOperator.of(word.text()) : null;
+            while (at < tokens.size()) {
+                ExpressionToken token = tokens.get(at++);
+                IntegerOperator found = takesOperators() ? IntegerOperator.of(token.text()) : null;
                 if (found != null) {
                     operator = found;
-                } else if (!add(set, word, operator)) {
+                } else if (!add(set, token, operator)) {
                     return false;
                 }
             }
-            set.loaded();
+            set.markLoaded();
             return !method.takesNoPattern()
                     || patternsSeen
-                    || add(set, new Word("", first.position()), null);
+                    || add(set, new ExpressionToken("", first.position()), null);
         }
 
         private void resolve(PatternSet set, String pattern) {
@@ -252,7 +252,7 @@ public final class AclParser {
             if (method != null) {
                 return true;
             }
-            Word first = words.getFirst();
+            ExpressionToken first = tokens.getFirst();
             out.error(
                     first.position(),
                     first.text().length(),
@@ -262,18 +262,18 @@ public final class AclParser {
             return false;
         }
 
-        private boolean add(PatternSet set, Word word, @Nullable IntegerOperator operator) {
-            resolve(set, word.text());
+        private boolean add(PatternSet set, ExpressionToken token, @Nullable IntegerOperator operator) {
+            resolve(set, token.text());
             try {
                 set.add(
                         operator == null
-                                ? word.text()
-                                : RangeIndex.range(operator, word.text(), measure()),
+                                ? token.text()
+                                : RangeIndex.range(operator, token.text(), measure()),
                         null);
                 patternsSeen = true;
                 return true;
-            } catch (BadPatternException wrong) {
-                out.error(word.position(), word.text().length(), wrong.reason());
+            } catch (BadPatternException e) {
+                out.error(token.position(), token.text().length(), e.reason());
                 return false;
             }
         }
@@ -288,15 +288,15 @@ public final class AclParser {
             return expression == null ? SampleType.ANY : expression.outputType();
         }
 
-        @Nullable Criterion finished() {
+        @Nullable Criterion build() {
             if (expression == null || method == null) {
                 return null;
             }
             if (!patternsSeen && !flagsEnded) {
-                Word word = words.getFirst();
+                ExpressionToken token = tokens.getFirst();
                 out.warning(
-                        word.position(),
-                        word.text().length(),
+                        token.position(),
+                        token.text().length(),
                         "no pattern to match against were provided, so this ACL will never match",
                         "use '-m found' to test for existence, or '--' if this is intended");
             }

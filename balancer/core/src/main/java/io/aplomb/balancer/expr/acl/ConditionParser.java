@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr.acl;
 
-import io.aplomb.balancer.expr.Word;
+import io.aplomb.balancer.expr.ExpressionToken;
 import io.aplomb.balancer.expr.acl.Condition.Disjunction;
 import io.aplomb.balancer.expr.acl.Condition.Term;
 import io.aplomb.base.Diagnostics;
@@ -24,57 +24,57 @@ public final class ConditionParser {
     }
 
     /** Returns whether the token starts a condition. */
-    public static boolean isStart(String word) {
-        return word.equals("if") || word.equals("unless");
+    public static boolean isStart(String token) {
+        return token.equals("if") || token.equals("unless");
     }
 
-    /** Compiles a condition. @param words {@code if} or {@code unless}, then the terms @return the condition, or null after reporting an error */
-    public @Nullable Condition parse(List<Word> words, Diagnostics out) {
-        Word start = words.getFirst();
+    /** Compiles a condition. @param tokens {@code if} or {@code unless}, then the terms @return the condition, or null after reporting an error */
+    public @Nullable Condition parse(List<ExpressionToken> tokens, Diagnostics out) {
+        ExpressionToken start = tokens.getFirst();
         if (!isStart(start.text())) {
             out.error(start.position(), start.text().length(), "'if' or 'unless' is expected");
             return null;
         }
         return parseTerms(
-                words.subList(1, words.size()), start.is("unless"), start.position(), out);
+                tokens.subList(1, tokens.size()), start.is("unless"), start.position(), out);
     }
 
-    /** Compiles the terms of a condition. @param words the tokens after {@code if} or {@code unless} @return the condition, or null after reporting an error */
+    /** Compiles the terms of a condition. @param tokens the tokens after {@code if} or {@code unless} @return the condition, or null after reporting an error */
     public @Nullable Condition parseTerms(
-            List<Word> words, boolean unless, SourcePosition position, Diagnostics out) {
-        return new Compilation(words, out).condition(unless, position);
+            List<ExpressionToken> tokens, boolean unless, SourcePosition position, Diagnostics out) {
+        return new Compilation(tokens, out).condition(unless, position);
     }
 
     private final class Compilation {
-        private final List<Word> words;
+        private final List<ExpressionToken> tokens;
         private final Diagnostics out;
         private final List<List<Term>> groups = new ArrayList<>();
         private List<Term> group = new ArrayList<>();
         private boolean negated;
         private int at;
 
-        Compilation(List<Word> words, Diagnostics out) {
-            this.words = words;
+        Compilation(List<ExpressionToken> tokens, Diagnostics out) {
+            this.tokens = tokens;
             this.out = out;
         }
 
         @Nullable Condition condition(boolean unless, SourcePosition position) {
-            if (words.isEmpty()) {
+            if (tokens.isEmpty()) {
                 out.error(position, 0, "missing condition");
                 return null;
             }
-            boolean good = true;
+            boolean valid = true;
             // As in HAProxy, an empty token ends the condition.
-            while (at < words.size() && !words.get(at).is("")) {
-                good &= word(words.get(at++));
+            while (at < tokens.size() && !tokens.get(at).is("")) {
+                valid &= parseToken(tokens.get(at++));
             }
             if (negated) {
-                Word last = words.getLast();
+                ExpressionToken last = tokens.getLast();
                 out.error(last.position(), 1, "an ACL is expected after '!'");
-                good = false;
+                valid = false;
             }
-            if (group.isEmpty() && good) {
-                Word last = words.getLast();
+            if (group.isEmpty() && valid) {
+                ExpressionToken last = tokens.getLast();
                 if (groups.isEmpty()) {
                     out.error(last.position(), last.text().length(), "an ACL is expected after it");
                     return null;
@@ -84,14 +84,14 @@ public final class ConditionParser {
             } else {
                 groups.add(group);
             }
-            String text = words.stream().map(Word::text).collect(Collectors.joining(" "));
-            return good ? new Disjunction(groups, unless, text) : null;
+            String text = tokens.stream().map(ExpressionToken::text).collect(Collectors.joining(" "));
+            return valid ? new Disjunction(groups, unless, text) : null;
         }
 
-        private boolean word(Word word) {
-            String text = word.text();
+        private boolean parseToken(ExpressionToken token) {
+            String text = token.text();
             if (text.equalsIgnoreCase("or") || text.equals("||")) {
-                return nextGroup(word);
+                return nextGroup(token);
             }
             int bangs = 0;
             while (bangs < text.length() && text.charAt(bangs) == '!') {
@@ -103,17 +103,17 @@ public final class ConditionParser {
                 return true;
             }
             if (name.equals("{")) {
-                return anonymous(word);
+                return anonymous(token);
             }
-            return named(name, word, bangs);
+            return named(name, token, bangs);
         }
 
-        private boolean nextGroup(Word word) {
+        private boolean nextGroup(ExpressionToken token) {
             if (group.isEmpty() || negated) {
                 out.error(
-                        word.position(),
-                        word.text().length(),
-                        "an ACL is expected before '" + word.text() + "'");
+                        token.position(),
+                        token.text().length(),
+                        "an ACL is expected before '" + token.text() + "'");
                 return false;
             }
             groups.add(group);
@@ -121,17 +121,17 @@ public final class ConditionParser {
             return true;
         }
 
-        private boolean anonymous(Word open) {
+        private boolean anonymous(ExpressionToken open) {
             int from = at;
-            while (at < words.size() && !words.get(at).is("}")) {
+            while (at < tokens.size() && !tokens.get(at).is("}")) {
                 at++;
             }
-            if (at == words.size()) {
+            if (at == tokens.size()) {
                 out.error(
                         open.position(), open.text().length(), "missing closing '}' in condition");
                 return false;
             }
-            List<Word> inside = words.subList(from, at++);
+            List<ExpressionToken> inside = tokens.subList(from, at++);
             Criterion criterion = criteria.parse(inside, open.position(), out);
             if (criterion == null) {
                 return false;
@@ -140,13 +140,13 @@ public final class ConditionParser {
             return true;
         }
 
-        private boolean named(String name, Word word, int offset) {
+        private boolean named(String name, ExpressionToken token, int offset) {
             Acl acl = acls.find(name);
             if (acl != null) {
                 add(acl);
                 return true;
             }
-            SourcePosition start = word.position();
+            SourcePosition start = token.position();
             SourcePosition position =
                     start.column() == 0
                             ? start
@@ -155,12 +155,12 @@ public final class ConditionParser {
             String message = "no such ACL : '" + name + "'";
             Suggestions.nearest(name, acls.names())
                     .ifPresentOrElse(
-                            near ->
+                            suggestion ->
                                     out.error(
                                             position,
                                             name.length(),
                                             message,
-                                            "did you mean '" + near + "'?"),
+                                            "did you mean '" + suggestion + "'?"),
                             () -> out.error(position, name.length(), message));
             return false;
         }

@@ -28,7 +28,7 @@ public record Criterion(
 
     /** Returns the pattern that matches the value, or null. */
     public @Nullable String matchingPattern(Value value) {
-        SampleType wanted = method.compares();
+        SampleType wanted = method.comparedType();
         Value comparable = wanted == SampleType.ANY ? value : value.castTo(wanted);
         if (comparable == null) {
             return null;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr.acl;
 
-import io.aplomb.balancer.expr.Word;
+import io.aplomb.balancer.expr.ExpressionToken;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.SampleResources;
 import io.aplomb.base.Check;
@@ -59,17 +59,17 @@ public final class PredefinedAcls {
     }
 
     private static NavigableMap<String, Acl> compile() {
-        SourcePosition nowhere = SourcePosition.ofFile("predefined");
+        SourcePosition position = SourcePosition.ofFile("predefined");
         AclParser parser = new AclParser(new SampleParser(SampleResources.NONE));
         NavigableMap<String, Acl> all = new TreeMap<>();
         DEFINITIONS.forEach(
                 (name, definition) -> {
                     Diagnostics out = new Diagnostics();
-                    List<Word> words =
+                    List<ExpressionToken> tokens =
                             Arrays.stream(definition.split(" "))
-                                    .map(text -> new Word(text, nowhere))
+                                    .map(text -> new ExpressionToken(text, position))
                                     .toList();
-                    Criterion criterion = parser.parse(words, nowhere, out);
+                    Criterion criterion = parser.parse(tokens, position, out);
                     Check.state(criterion != null && out.isEmpty(), name + out.render());
                     if (criterion != null) {
                         all.put(name, new Acl(name, List.of(criterion)));

@@ -34,7 +34,7 @@ final class ArithmeticConverters {
 
     private static void operator(ConverterTable table, String name, LongBinaryOperator operator) {
         table.converter(name)
-                .turns(SINT, SINT)
+                .converts(SINT, SINT)
                 .takes(required("value", ArgumentType.TEXT))
                 .compiledBy(
                         arguments -> {
@@ -51,13 +51,13 @@ final class ArithmeticConverters {
 
     private static void unary(ConverterTable table, String name, LongUnaryOperator operator) {
         table.converter(name)
-                .turns(SINT, SINT)
+                .converts(SINT, SINT)
                 .as((_, value) -> Value.of(operator.applyAsLong(number(value))));
     }
 
     private static void test(ConverterTable table, String name, LongPredicate test) {
         table.converter(name)
-                .turns(SINT, BOOL)
+                .converts(SINT, BOOL)
                 .as((_, value) -> Value.of(test.test(number(value))));
     }
 

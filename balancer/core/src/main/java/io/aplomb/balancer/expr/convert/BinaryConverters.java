@@ -11,7 +11,7 @@ import io.aplomb.balancer.expr.ArgumentException;
 import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.Arguments;
 import io.aplomb.balancer.expr.CompiledConverter;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.net.IpAddress;
 import java.util.Arrays;
@@ -29,27 +29,27 @@ final class BinaryConverters {
     static void register(ConverterTable table) {
         base64(table);
         table.converter("hex")
-                .turns(BIN, STR)
-                .as((_, value) -> Value.of(HEX.formatHex(octets(value))));
-        table.converter("hex2i").turns(STR, SINT).as((_, value) -> hexInteger(value));
+                .converts(BIN, STR)
+                .as((_, value) -> Value.of(HEX.formatHex(bytes(value))));
+        table.converter("hex2i").converts(STR, SINT).as((_, value) -> hexInteger(value));
         table.converter("htonl")
-                .turns(SINT, BIN)
+                .converts(SINT, BIN)
                 .as((_, value) -> Value.of(bigEndian(ArithmeticConverters.number(value))));
         table.converter("bytes")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(
                         required("offset", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE),
                         optional("length", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE))
                 .compiledBy(BinaryConverters::part);
         table.converter("be2dec")
-                .turns(BIN, STR)
+                .converts(BIN, STR)
                 .takes(
                         required("separator", ArgumentType.TEXT),
                         required("chunk_size", ArgumentType.INTEGER),
                         optional("truncate", ArgumentType.INTEGER))
                 .compiledBy(arguments -> decimals(arguments, BinaryConverters::bigEndianDecimal));
         table.converter("le2dec")
-                .turns(BIN, STR)
+                .converts(BIN, STR)
                 .takes(
                         required("separator", ArgumentType.TEXT),
                         required("chunk_size", ArgumentType.INTEGER),
@@ -57,41 +57,41 @@ final class BinaryConverters {
                 .compiledBy(
                         arguments -> decimals(arguments, BinaryConverters::littleEndianDecimal));
         table.converter("be2hex")
-                .turns(BIN, STR)
+                .converts(BIN, STR)
                 .takes(
                         optional("separator", ArgumentType.TEXT),
                         optional("chunk_size", ArgumentType.INTEGER).within(1, Integer.MAX_VALUE),
                         optional("truncate", ArgumentType.INTEGER))
                 .compiledBy(arguments -> chunks(arguments, HEX::formatHex));
         table.converter("ipmask")
-                .turns(ADDR, ADDR)
+                .converts(ADDR, ADDR)
                 .takes(required("mask4", ArgumentType.MASK4), optional("mask6", ArgumentType.MASK6))
                 .compiledBy(BinaryConverters::mask);
     }
 
     private static void base64(ConverterTable table) {
         table.converter("base64")
-                .turns(BIN, STR)
-                .as((_, value) -> Value.of(Base64.getEncoder().encodeToString(octets(value))));
+                .converts(BIN, STR)
+                .as((_, value) -> Value.of(Base64.getEncoder().encodeToString(bytes(value))));
         table.converter("ub64enc")
-                .turns(BIN, STR)
+                .converts(BIN, STR)
                 .as(
                         (_, value) ->
                                 Value.of(
                                         Base64.getUrlEncoder()
                                                 .withoutPadding()
-                                                .encodeToString(octets(value))));
+                                                .encodeToString(bytes(value))));
         table.converter("b64dec")
-                .turns(STR, BIN)
+                .converts(STR, BIN)
                 .as((_, value) -> padded(TextConverters.text(value)));
         table.converter("ub64dec")
-                .turns(STR, BIN)
+                .converts(STR, BIN)
                 .as((_, value) -> decoded(Base64.getUrlDecoder(), TextConverters.text(value)));
     }
 
     /** Unwraps a sample that has already been cast to binary. */
-    static byte[] octets(Value value) {
-        return value instanceof Value.BinaryValue(byte[] octets) ? octets : new byte[0];
+    static byte[] bytes(Value value) {
+        return value instanceof Value.BinaryValue(byte[] bytes) ? bytes : new byte[0];
     }
 
     /** Decodes base64 with mandatory padding. */
@@ -101,7 +101,7 @@ final class BinaryConverters {
 
     private static @Nullable Value decoded(Base64.Decoder decoder, String text) {
         try {
-            return Value.of(decoder.decode(Octets.of(text)));
+            return Value.of(decoder.decode(ByteStrings.of(text)));
         } catch (IllegalArgumentException notBase64) {
             return null;
         }
@@ -124,7 +124,7 @@ final class BinaryConverters {
         int offset = (int) arguments.integer(0);
         long length = arguments.integer(1, Integer.MAX_VALUE);
         return (_, value) -> {
-            byte[] all = octets(value);
+            byte[] all = bytes(value);
             int from = Math.min(offset, all.length);
             int to = (int) Math.min(all.length, from + length);
             return Value.of(Arrays.copyOfRange(all, from, to));
@@ -133,7 +133,7 @@ final class BinaryConverters {
 
     /** Formatter for the bytes of one chunk. */
     private interface ChunkText {
-        String of(byte[] octets, int from, int to);
+        String of(byte[] bytes, int from, int to);
     }
 
     private static CompiledConverter decimals(Arguments arguments, ChunkText text)
@@ -154,7 +154,7 @@ final class BinaryConverters {
         }
         int size = (int) arguments.integer(1, 1);
         return (_, value) -> {
-            byte[] all = octets(value);
+            byte[] all = bytes(value);
             StringBuilder out = new StringBuilder();
             for (int at = 0;
                     at < all.length && (!truncate || at + size <= all.length);
@@ -167,18 +167,18 @@ final class BinaryConverters {
         };
     }
 
-    private static String littleEndianDecimal(byte[] octets, int from, int to) {
+    private static String littleEndianDecimal(byte[] bytes, int from, int to) {
         long number = 0;
         for (int i = to - 1; i >= from; i--) {
-            number = (number << 8) | (octets[i] & 0xFF);
+            number = (number << 8) | (bytes[i] & 0xFF);
         }
         return Long.toUnsignedString(number);
     }
 
-    private static String bigEndianDecimal(byte[] octets, int from, int to) {
+    private static String bigEndianDecimal(byte[] bytes, int from, int to) {
         long number = 0;
         for (int i = from; i < to; i++) {
-            number = (number << 8) | (octets[i] & 0xFF);
+            number = (number << 8) | (bytes[i] & 0xFF);
         }
         return Long.toUnsignedString(number);
     }

@@ -20,26 +20,26 @@ import org.jspecify.annotations.Nullable;
 /** AES encryption and decryption converters (manual section 7.3.1). {@code aes_gcm_dec} is in {@link CryptoConverters}. */
 final class CipherConverters {
 
-    private static final int TAG_OCTETS = 16;
+    private static final int TAG_BYTES = 16;
 
     private CipherConverters() {}
 
     static void register(ConverterTable table) {
-        chained(table, "aes_cbc_enc", Cipher.ENCRYPT_MODE);
-        chained(table, "aes_cbc_dec", Cipher.DECRYPT_MODE);
+        cbc(table, "aes_cbc_enc", Cipher.ENCRYPT_MODE);
+        cbc(table, "aes_cbc_dec", Cipher.DECRYPT_MODE);
         table.converter("aes_gcm_enc")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(
                         required("bits", ArgumentType.INTEGER),
                         required("nonce", ArgumentType.TEXT),
                         required("key", ArgumentType.TEXT),
                         required("aead_tag", ArgumentType.VARIABLE))
-                .compiledBy(CipherConverters::sealed);
+                .compiledBy(CipherConverters::encryptGcm);
     }
 
-    private static void chained(ConverterTable table, String name, int mode) {
+    private static void cbc(ConverterTable table, String name, int mode) {
         table.converter(name)
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(
                         required("bits", ArgumentType.INTEGER),
                         required("nonce", ArgumentType.TEXT),
@@ -50,57 +50,57 @@ final class CipherConverters {
                             Operand nonce = CryptoConverters.encodedOperand(arguments, 1);
                             Operand key = CryptoConverters.encodedOperand(arguments, 2);
                             return (context, value) -> {
-                                byte[] start = CryptoConverters.decoded(nonce, context);
+                                byte[] iv = CryptoConverters.decoded(nonce, context);
                                 byte[] secret = CryptoConverters.decoded(key, context);
-                                return start == null || secret == null || secret.length * 8L != bits
+                                return iv == null || secret == null || secret.length * 8L != bits
                                         ? null
-                                        : chained(mode, value, start, secret);
+                                        : cbc(mode, value, iv, secret);
                             };
                         });
     }
 
-    private static @Nullable Value chained(int mode, Value value, byte[] start, byte[] secret) {
+    private static @Nullable Value cbc(int mode, Value value, byte[] iv, byte[] secret) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-            cipher.init(mode, new SecretKeySpec(secret, "AES"), new IvParameterSpec(start));
-            return Value.of(cipher.doFinal(BinaryConverters.octets(value)));
-        } catch (GeneralSecurityException refused) {
+            cipher.init(mode, new SecretKeySpec(secret, "AES"), new IvParameterSpec(iv));
+            return Value.of(cipher.doFinal(BinaryConverters.bytes(value)));
+        } catch (GeneralSecurityException e) {
             return null;
         }
     }
 
     /** Compiles {@code aes_gcm_enc}, which stores the tag in a variable as base64, the form that {@code aes_gcm_dec} expects. */
-    private static CompiledConverter sealed(Arguments arguments) throws ArgumentException {
+    private static CompiledConverter encryptGcm(Arguments arguments) throws ArgumentException {
         long bits = CryptoConverters.keyBits(arguments);
         Operand nonce = CryptoConverters.encodedOperand(arguments, 1);
         Operand key = CryptoConverters.encodedOperand(arguments, 2);
         var tag = arguments.variable(3);
         return (context, value) -> {
-            byte[] start = CryptoConverters.decoded(nonce, context);
+            byte[] iv = CryptoConverters.decoded(nonce, context);
             byte[] secret = CryptoConverters.decoded(key, context);
-            if (start == null || secret == null || secret.length * 8L != bits) {
+            if (iv == null || secret == null || secret.length * 8L != bits) {
                 return null;
             }
-            byte[] sealed = sealed(BinaryConverters.octets(value), start, secret);
-            if (sealed == null) {
+            byte[] encrypted = encryptGcm(BinaryConverters.bytes(value), iv, secret);
+            if (encrypted == null) {
                 return null;
             }
-            int length = sealed.length - TAG_OCTETS;
-            byte[] made = Arrays.copyOfRange(sealed, length, sealed.length);
-            context.variables().set(tag, Value.of(Base64.getEncoder().encodeToString(made)));
-            return Value.of(Arrays.copyOf(sealed, length));
+            int length = encrypted.length - TAG_BYTES;
+            byte[] tagValue = Arrays.copyOfRange(encrypted, length, encrypted.length);
+            context.variables().set(tag, Value.of(Base64.getEncoder().encodeToString(tagValue)));
+            return Value.of(Arrays.copyOf(encrypted, length));
         };
     }
 
-    private static byte @Nullable [] sealed(byte[] text, byte[] start, byte[] secret) {
+    private static byte @Nullable [] encryptGcm(byte[] text, byte[] iv, byte[] secret) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(
                     Cipher.ENCRYPT_MODE,
                     new SecretKeySpec(secret, "AES"),
-                    new GCMParameterSpec(TAG_OCTETS * 8, start));
+                    new GCMParameterSpec(TAG_BYTES * 8, iv));
             return cipher.doFinal(text);
-        } catch (GeneralSecurityException | IllegalArgumentException refused) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return null;
         }
     }

@@ -20,7 +20,7 @@ final class ClientAddresses {
 
     static void register(ConverterTable table) {
         table.converter("ip_only")
-                .turns(SampleType.ADDR, SampleType.ADDR)
+                .converts(SampleType.ADDR, SampleType.ADDR)
                 .takes(required("version", ArgumentType.INTEGER).within(4, 6))
                 .compiledBy(
                         arguments -> {
@@ -32,7 +32,7 @@ final class ClientAddresses {
                                             : null;
                         });
         table.converter("ip_hop")
-                .turns(SampleType.STR, SampleType.ADDR)
+                .converts(SampleType.STR, SampleType.ADDR)
                 .takes(required("number", ArgumentType.INTEGER).within(1, Integer.MAX_VALUE))
                 .compiledBy(
                         arguments -> {
@@ -52,11 +52,11 @@ final class ClientAddresses {
         int end = start;
         for (long left = number; left > 0 && end > 0; left--) {
             end = start;
-            while (end > 0 && separates(list.charAt(end - 1))) {
+            while (end > 0 && isSeparator(list.charAt(end - 1))) {
                 end--;
             }
             start = end;
-            while (start > 0 && !separates(list.charAt(start - 1))) {
+            while (start > 0 && !isSeparator(list.charAt(start - 1))) {
                 start--;
             }
         }
@@ -67,7 +67,7 @@ final class ClientAddresses {
         return address == null ? null : Value.of(address);
     }
 
-    private static boolean separates(char c) {
+    private static boolean isSeparator(char c) {
         return c == ',' || c == ' ';
     }
 }

@@ -21,12 +21,12 @@ final class ConditionConverters {
 
     static void register(ConverterTable table) {
         table.converter("x509_v_err_str")
-                .turns(SINT, STR)
+                .converts(SINT, STR)
                 .as(
                         (_, value) ->
                                 Value.of(VerifyErrorNames.of(ArithmeticConverters.number(value))));
         table.converter("when")
-                .turns(ANY, ANY)
+                .converts(ANY, ANY)
                 .takes(required("condition", ArgumentType.TEXT))
                 .compiledBy(
                         arguments -> {
@@ -43,9 +43,9 @@ final class ConditionConverters {
             case "error" -> ConditionConverters::failed;
             case "normal" -> context -> !failed(context);
             case "forwarded" -> context -> context.serverConnection() != null;
-            case "toapplet" -> ConditionConverters::answeredHere;
+            case "toapplet" -> ConditionConverters::servedLocally;
             case "processed" ->
-                    context -> context.serverConnection() != null || answeredHere(context);
+                    context -> context.serverConnection() != null || servedLocally(context);
             case "stopping" -> context -> context.process().stopping();
             default ->
                     throw new ArgumentException(
@@ -72,7 +72,7 @@ final class ConditionConverters {
     }
 
     /** Returns whether an internal service, such as the statistics page, produced the response. */
-    private static boolean answeredHere(SampleContext context) {
+    private static boolean servedLocally(SampleContext context) {
         LogFacts log = context.logFacts();
         return log != null && log.terminationState().charAt(0) == 'L';
     }

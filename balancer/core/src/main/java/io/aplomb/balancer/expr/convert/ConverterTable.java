@@ -36,14 +36,14 @@ final class ConverterTable {
             this.name = name;
         }
 
-        Definition turns(SampleType from, SampleType to) {
+        Definition converts(SampleType from, SampleType to) {
             input = from;
             output = to;
             return this;
         }
 
-        Definition takes(Parameter... taken) {
-            parameters = List.of(taken);
+        Definition takes(Parameter... declared) {
+            parameters = List.of(declared);
             return this;
         }
 

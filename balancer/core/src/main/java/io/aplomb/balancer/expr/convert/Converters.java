@@ -31,7 +31,7 @@ public final class Converters {
     }
 
     /** Returns the reason why a HAProxy converter is unsupported, or null. */
-    public static @Nullable String whyUnavailable(String name) {
+    public static @Nullable String unavailableReason(String name) {
         return UNAVAILABLE.get(name);
     }
 

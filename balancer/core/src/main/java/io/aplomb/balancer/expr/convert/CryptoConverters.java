@@ -9,7 +9,7 @@ import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.Arguments;
 import io.aplomb.balancer.expr.CompiledConverter;
 import io.aplomb.balancer.expr.SampleContext;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import java.security.GeneralSecurityException;
@@ -29,9 +29,9 @@ final class CryptoConverters {
     private CryptoConverters() {}
 
     static void register(ConverterTable table) {
-        table.converter("sha1").turns(BIN, BIN).compiledBy(_ -> digest("SHA-1", 0));
+        table.converter("sha1").converts(BIN, BIN).compiledBy(_ -> digest("SHA-1", 0));
         table.converter("sha2")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(optional("bits", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments -> {
@@ -43,15 +43,15 @@ final class CryptoConverters {
                             return digest("SHA-" + bits, 0);
                         });
         table.converter("digest")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(required("algorithm", ArgumentType.TEXT))
                 .compiledBy(arguments -> digest(digestName(arguments.text(0)), 0));
         table.converter("hmac")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(required("algorithm", ArgumentType.TEXT), required("key", ArgumentType.TEXT))
-                .compiledBy(CryptoConverters::code);
+                .compiledBy(CryptoConverters::hmac);
         table.converter("aes_gcm_dec")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(
                         required("bits", ArgumentType.INTEGER),
                         required("nonce", ArgumentType.TEXT),
@@ -79,14 +79,14 @@ final class CryptoConverters {
         return (_, value) -> {
             try {
                 MessageDigest digest = MessageDigest.getInstance(algorithm);
-                return Value.of(digest.digest(BinaryConverters.octets(value)));
-            } catch (GeneralSecurityException gone) {
+                return Value.of(digest.digest(BinaryConverters.bytes(value)));
+            } catch (GeneralSecurityException e) {
                 return null;
             }
         };
     }
 
-    private static CompiledConverter code(Arguments arguments) throws ArgumentException {
+    private static CompiledConverter hmac(Arguments arguments) throws ArgumentException {
         String algorithm = "Hmac" + digestName(arguments.text(0)).replace("SHA-", "SHA");
         try {
             Mac.getInstance(algorithm);
@@ -105,8 +105,8 @@ final class CryptoConverters {
                 // Keys are padded with zeros (RFC 2104 section 2), and the JDK rejects an empty
                 // key.
                 mac.init(new SecretKeySpec(secret.length == 0 ? new byte[1] : secret, algorithm));
-                return Value.of(mac.doFinal(BinaryConverters.octets(value)));
-            } catch (GeneralSecurityException refused) {
+                return Value.of(mac.doFinal(BinaryConverters.bytes(value)));
+            } catch (GeneralSecurityException e) {
                 return null;
             }
         };
@@ -127,14 +127,14 @@ final class CryptoConverters {
         Operand key = encodedOperand(arguments, 2);
         Operand tag = encodedOperand(arguments, 3);
         return (context, value) -> {
-            byte[] nonceOctets = decoded(nonce, context);
-            byte[] keyOctets = decoded(key, context);
-            byte[] tagOctets = decoded(tag, context);
-            if (nonceOctets == null || keyOctets == null || tagOctets == null) {
+            byte[] nonceBytes = decoded(nonce, context);
+            byte[] keyBytes = decoded(key, context);
+            byte[] tagBytes = decoded(tag, context);
+            if (nonceBytes == null || keyBytes == null || tagBytes == null) {
                 return null;
             }
-            return keyOctets.length * 8L == bits
-                    ? decrypted(BinaryConverters.octets(value), nonceOctets, keyOctets, tagOctets)
+            return keyBytes.length * 8L == bits
+                    ? decrypted(BinaryConverters.bytes(value), nonceBytes, keyBytes, tagBytes)
                     : null;
         };
     }
@@ -149,7 +149,7 @@ final class CryptoConverters {
             byte[] withTag = Arrays.copyOf(text, text.length + tag.length);
             System.arraycopy(tag, 0, withTag, text.length, tag.length);
             return Value.of(cipher.doFinal(withTag));
-        } catch (GeneralSecurityException | IllegalArgumentException refused) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return null;
         }
     }
@@ -170,7 +170,7 @@ final class CryptoConverters {
 
     private static byte @Nullable [] decode(String text) {
         try {
-            return Base64.getDecoder().decode(Octets.of(text));
+            return Base64.getDecoder().decode(ByteStrings.of(text));
         } catch (IllegalArgumentException notBase64) {
             return null;
         }

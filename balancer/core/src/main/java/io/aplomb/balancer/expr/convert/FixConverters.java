@@ -6,7 +6,7 @@ import static io.aplomb.balancer.expr.value.SampleType.BOOL;
 
 import io.aplomb.balancer.expr.ArgumentException;
 import io.aplomb.balancer.expr.ArgumentType;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,9 +41,9 @@ final class FixConverters {
     private FixConverters() {}
 
     static void register(ConverterTable table) {
-        table.converter("fix_is_valid").turns(BIN, BOOL).as((_, value) -> validity(message(value)));
+        table.converter("fix_is_valid").converts(BIN, BOOL).as((_, value) -> validity(message(value)));
         table.converter("fix_tag_value")
-                .turns(BIN, BIN)
+                .converts(BIN, BIN)
                 .takes(required("tag", ArgumentType.TEXT))
                 .compiledBy(
                         arguments -> {
@@ -60,7 +60,7 @@ final class FixConverters {
     private record Field(String tag, String value, int start, int end) {}
 
     private static String message(Value value) {
-        return Octets.text(BinaryConverters.octets(value));
+        return ByteStrings.text(BinaryConverters.bytes(value));
     }
 
     private static @Nullable Value tagValue(String message, String tag) {
@@ -70,7 +70,7 @@ final class FixConverters {
         }
         for (Field field : fields) {
             if (field.tag.equals(tag)) {
-                return Value.of(Octets.of(field.value));
+                return Value.of(ByteStrings.of(field.value));
             }
         }
         return null;

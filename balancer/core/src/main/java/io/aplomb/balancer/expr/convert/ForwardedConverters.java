@@ -22,7 +22,7 @@ final class ForwardedConverters {
 
     static void register(ConverterTable table) {
         table.converter("rfc7239_is_valid")
-                .turns(STR, BOOL)
+                .converts(STR, BOOL)
                 .as((_, value) -> Value.of(parsed(value) != null));
         table.converter("rfc7239_field")
                 .takes(required("field", ArgumentType.TEXT))
@@ -38,8 +38,8 @@ final class ForwardedConverters {
                                 return last == null ? null : Value.ofNullable(last.get(field));
                             };
                         });
-        table.converter("rfc7239_n2nn").turns(STR, ANY).as((_, value) -> name(node(value)));
-        table.converter("rfc7239_n2np").turns(STR, ANY).as((_, value) -> port(node(value)));
+        table.converter("rfc7239_n2nn").converts(STR, ANY).as((_, value) -> name(node(value)));
+        table.converter("rfc7239_n2np").converts(STR, ANY).as((_, value) -> port(node(value)));
     }
 
     private static @Nullable Map<String, String> parsed(Value value) {

@@ -23,44 +23,44 @@ final class HashConverters {
         hash(table, "crc32", KeyHash.CRC32);
         hash(table, "crc32c", KeyHash.CRC32C);
         table.converter("xxh3")
-                .turns(BIN, SINT)
+                .converts(BIN, SINT)
                 .takes(optional("seed", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments -> {
                             Hasher64 hasher = Hashing.xxh3_64(arguments.integer(0, 0));
                             return (_, value) ->
                                     Value.of(
-                                            hasher.hashBytesToLong(BinaryConverters.octets(value)));
+                                            hasher.hashBytesToLong(BinaryConverters.bytes(value)));
                         });
         table.converter("xxh32")
-                .turns(BIN, SINT)
+                .converts(BIN, SINT)
                 .takes(optional("seed", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments -> {
                             int seed = (int) arguments.integer(0, 0);
                             return (_, value) ->
-                                    Value.of(XxHash.hash32(BinaryConverters.octets(value), seed));
+                                    Value.of(XxHash.hash32(BinaryConverters.bytes(value), seed));
                         });
         table.converter("xxh64")
-                .turns(BIN, SINT)
+                .converts(BIN, SINT)
                 .takes(optional("seed", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments -> {
                             long seed = arguments.integer(0, 0);
                             return (_, value) ->
-                                    Value.of(XxHash.hash64(BinaryConverters.octets(value), seed));
+                                    Value.of(XxHash.hash64(BinaryConverters.bytes(value), seed));
                         });
     }
 
     private static void hash(ConverterTable table, String name, KeyHash hash) {
         table.converter(name)
-                .turns(BIN, SINT)
+                .converts(BIN, SINT)
                 .takes(optional("avalanche", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments -> {
                             boolean avalanche = arguments.integer(0, 0) != 0;
                             return (_, value) -> {
-                                byte[] key = BinaryConverters.octets(value);
+                                byte[] key = BinaryConverters.bytes(value);
                                 return Value.of(
                                         avalanche ? hash.avalancheHash(key) : hash.hash(key));
                             };

@@ -23,7 +23,7 @@ final class JsonConverters {
                 .takes(optional("input-code", ArgumentType.TEXT))
                 .compiledBy(JsonConverters::escaping);
         table.converter("json_query")
-                .turns(STR, ANY)
+                .converts(STR, ANY)
                 .takes(
                         required("json_path", ArgumentType.TEXT),
                         optional("output_type", ArgumentType.TEXT))
@@ -53,13 +53,13 @@ final class JsonConverters {
         }
 
         @Nullable Value apply(String json) {
-            Json.Node root = Json.read(json);
-            Json.Node node = root == null ? null : path.find(root);
+            JsonTree.Node root = JsonTree.read(json);
+            JsonTree.Node node = root == null ? null : path.find(root);
             return switch (node) {
-                case Json.Text(String text) -> Value.of(text);
-                case Json.Truth(boolean truth) ->
-                        integer ? Value.of(truth ? 1L : 0L) : Value.of(truth);
-                case Json.Numeral(String digits) -> number(digits);
+                case JsonTree.Text(String text) -> Value.of(text);
+                case JsonTree.Bool(boolean flag) ->
+                        integer ? Value.of(flag ? 1L : 0L) : Value.of(flag);
+                case JsonTree.Numeral(String digits) -> number(digits);
                 case null, default -> null;
             };
         }

@@ -14,12 +14,12 @@ record JsonEscape(boolean utf8, boolean skipErrors, boolean permissive) {
         return new JsonEscape(utf8, options.indexOf('s') >= 0, options.indexOf('p') >= 0);
     }
 
-    @Nullable String apply(String octets) {
-        StringBuilder out = new StringBuilder(octets.length() + 8);
+    @Nullable String apply(String bytes) {
+        StringBuilder out = new StringBuilder(bytes.length() + 8);
         int at = 0;
-        while (at < octets.length()) {
-            int length = utf8 ? sequenceLength(octets, at) : 1;
-            int code = utf8 ? decode(octets, at, length) : octets.charAt(at);
+        while (at < bytes.length()) {
+            int length = utf8 ? sequenceLength(bytes, at) : 1;
+            int code = utf8 ? decode(bytes, at, length) : bytes.charAt(at);
             at += Math.max(1, length);
             if (code == BAD || code > MAX_ESCAPABLE) {
                 if (!skipErrors) {
@@ -53,35 +53,35 @@ record JsonEscape(boolean utf8, boolean skipErrors, boolean permissive) {
     }
 
     /** Returns the length of the sequence: the lead byte plus the continuation bytes that it declares and that are present. */
-    private static int sequenceLength(String octets, int at) {
-        int first = octets.charAt(at);
-        int announced =
+    private static int sequenceLength(String bytes, int at) {
+        int first = bytes.charAt(at);
+        int declaredLength =
                 first < 0xC0 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF8 ? 4 : 1;
         int length = 1;
-        while (length < announced
-                && at + length < octets.length()
-                && (octets.charAt(at + length) & 0xC0) == 0x80) {
+        while (length < declaredLength
+                && at + length < bytes.length()
+                && (bytes.charAt(at + length) & 0xC0) == 0x80) {
             length++;
         }
         return length;
     }
 
-    private int decode(String octets, int at, int length) {
-        int first = octets.charAt(at);
+    private int decode(String bytes, int at, int length) {
+        int first = bytes.charAt(at);
         if (first < 0x80) {
             return first;
         }
-        int announced =
+        int declaredLength =
                 first < 0xC0 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF8 ? 4 : 1;
-        if (announced == 1 || length < announced) {
+        if (declaredLength == 1 || length < declaredLength) {
             return BAD;
         }
         int code = first & (0x7F >> length);
         for (int i = 1; i < length; i++) {
-            code = (code << 6) | (octets.charAt(at + i) & 0x3F);
+            code = (code << 6) | (bytes.charAt(at + i) & 0x3F);
         }
-        int least = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
+        int minCode = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
         boolean surrogate = code >= 0xD800 && code <= 0xDFFF;
-        return surrogate || (code < least && !permissive) ? BAD : code;
+        return surrogate || (code < minCode && !permissive) ? BAD : code;
     }
 }

@@ -59,20 +59,20 @@ final class JsonPath {
     }
 
     /** Returns the node at this path, or null. */
-    Json.@Nullable Node find(Json.Node root) {
-        Json.Node node = root;
+    JsonTree.@Nullable Node find(JsonTree.Node root) {
+        JsonTree.Node node = root;
         for (Step step : steps) {
             node = node == null ? null : child(node, step);
         }
         return node;
     }
 
-    private static Json.@Nullable Node child(Json.Node node, Step step) {
+    private static JsonTree.@Nullable Node child(JsonTree.Node node, Step step) {
         return switch (step) {
             case Name(String name) ->
-                    node instanceof Json.Members(var members) ? members.get(name) : null;
+                    node instanceof JsonTree.Members(var members) ? members.get(name) : null;
             case Index(int index) ->
-                    node instanceof Json.Items(var items) && index < items.size()
+                    node instanceof JsonTree.Items(var items) && index < items.size()
                             ? items.get(index)
                             : null;
         };

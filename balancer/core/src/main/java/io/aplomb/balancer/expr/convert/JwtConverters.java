@@ -10,7 +10,7 @@ import io.aplomb.balancer.expr.ArgumentException;
 import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.Arguments;
 import io.aplomb.balancer.expr.CompiledConverter;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import java.io.ByteArrayInputStream;
@@ -58,14 +58,14 @@ final class JwtConverters {
         query(table, "jwt_header_query", 0);
         query(table, "jwt_payload_query", 1);
         table.converter("jwt_verify")
-                .turns(BIN, SINT)
+                .converts(BIN, SINT)
                 .takes(required("alg", ArgumentType.TEXT), required("key", ArgumentType.TEXT))
                 .compiledBy(JwtConverters::verification);
     }
 
     private static void query(ConverterTable table, String name, int part) {
         table.converter(name)
-                .turns(BIN, ANY)
+                .converts(BIN, ANY)
                 .takes(
                         optional("json_path", ArgumentType.TEXT),
                         optional("output_type", ArgumentType.TEXT))
@@ -77,7 +77,7 @@ final class JwtConverters {
                                             : JsonConverters.Query.of(arguments, 0);
                             return (_, value) -> {
                                 String json =
-                                        part(Octets.text(BinaryConverters.octets(value)), part);
+                                        part(ByteStrings.text(BinaryConverters.bytes(value)), part);
                                 if (json == null || query == null) {
                                     return Value.ofNullable(json);
                                 }
@@ -89,12 +89,12 @@ final class JwtConverters {
     private static @Nullable String part(String token, int index) {
         String[] parts = token.split("\\.", -1);
         byte[] decoded = parts.length > index ? decode(parts[index]) : null;
-        return decoded == null ? null : Octets.text(decoded);
+        return decoded == null ? null : ByteStrings.text(decoded);
     }
 
     private static byte @Nullable [] decode(String base64Url) {
         try {
-            return Base64.getUrlDecoder().decode(Octets.of(base64Url));
+            return Base64.getUrlDecoder().decode(ByteStrings.of(base64Url));
         } catch (IllegalArgumentException notBase64) {
             return null;
         }
@@ -123,7 +123,7 @@ final class JwtConverters {
             if (name == null || secret == null) {
                 return null;
             }
-            String token = Octets.text(BinaryConverters.octets(value));
+            String token = ByteStrings.text(BinaryConverters.bytes(value));
             return Value.of(
                     verify(
                             token,
@@ -162,11 +162,11 @@ final class JwtConverters {
         if (encoded.endsWith("=") || (key != null && java.startsWith("Hmac"))) {
             return FAILED;
         }
-        byte[] signed = Octets.of(token.substring(0, last));
+        byte[] signed = ByteStrings.of(token.substring(0, last));
         try {
             if (java.startsWith("Hmac")) {
                 Mac mac = Mac.getInstance(java);
-                mac.init(new SecretKeySpec(Octets.of(secret), java));
+                mac.init(new SecretKeySpec(ByteStrings.of(secret), java));
                 return MessageDigest.isEqual(mac.doFinal(signed), signature) ? VERIFIED : FAILED;
             }
             if (key == null) {
@@ -179,7 +179,7 @@ final class JwtConverters {
             verifier.initVerify(key);
             verifier.update(signed);
             return verifier.verify(signature) ? VERIFIED : FAILED;
-        } catch (GeneralSecurityException | IllegalArgumentException refused) {
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
             return FAILED;
         }
     }
@@ -199,9 +199,9 @@ final class JwtConverters {
             if (pem.contains("BEGIN PUBLIC KEY")) {
                 return rawKey(pem);
             }
-            byte[] octets = pem.getBytes(StandardCharsets.ISO_8859_1);
+            byte[] bytes = pem.getBytes(StandardCharsets.ISO_8859_1);
             return CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(octets))
+                    .generateCertificate(new ByteArrayInputStream(bytes))
                     .getPublicKey();
         } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
             throw new ArgumentException(1, "no public key can be read from '" + path + "'");

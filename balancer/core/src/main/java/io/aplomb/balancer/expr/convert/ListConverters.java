@@ -35,19 +35,19 @@ final class ListConverters {
                         });
     }
 
-    private static void part(ConverterTable table, String name, boolean words) {
+    private static void part(ConverterTable table, String name, boolean skipEmpty) {
         table.converter(name)
                 .takes(
                         required("index", ArgumentType.INTEGER)
                                 .within(Integer.MIN_VALUE, Integer.MAX_VALUE),
                         required("delimiters", ArgumentType.TEXT),
                         optional("count", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE))
-                .compiledBy(arguments -> parts(arguments, words));
+                .compiledBy(arguments -> parts(arguments, skipEmpty));
     }
 
     private record Span(int start, int end) {}
 
-    private static CompiledConverter parts(Arguments arguments, boolean words)
+    private static CompiledConverter parts(Arguments arguments, boolean skipEmpty)
             throws ArgumentException {
         int index = (int) arguments.integer(0);
         int count = (int) arguments.integer(2, 1);
@@ -57,8 +57,8 @@ final class ListConverters {
         }
         return (_, value) -> {
             String text = TextConverters.text(value);
-            Value found = extract(text, spans(text, delimiters, words), index, count);
-            return found == null && words ? Value.of("") : found;
+            Value found = extract(text, spans(text, delimiters, skipEmpty), index, count);
+            return found == null && skipEmpty ? Value.of("") : found;
         };
     }
 
@@ -86,12 +86,12 @@ final class ListConverters {
     }
 
     /** Splits the text at delimiters. {@code field} keeps empty parts; {@code word} skips them. */
-    private static List<Span> spans(String text, String delimiters, boolean words) {
+    private static List<Span> spans(String text, String delimiters, boolean skipEmpty) {
         List<Span> spans = new ArrayList<>();
         int start = 0;
         for (int i = 0; i <= text.length(); i++) {
             if (i == text.length() || delimiters.indexOf(text.charAt(i)) >= 0) {
-                if (!words || i > start) {
+                if (!skipEmpty || i > start) {
                     spans.add(new Span(start, i));
                 }
                 start = i + 1;

@@ -39,7 +39,7 @@ final class MapConverters {
     static void register(ConverterTable table) {
         define(table, "map", MatchMethod.STR, SampleType.STR);
         for (MatchMethod method : METHODS) {
-            String name = "map_" + method.word();
+            String name = "map_" + method.keyword();
             define(table, name, method, SampleType.STR);
             define(table, name + "_int", method, SampleType.SINT);
             define(table, name + "_ip", method, SampleType.ADDR);
@@ -63,7 +63,7 @@ final class MapConverters {
     /** Registers a converter that returns the key of the matching entry, as written in the file. */
     private static void key(ConverterTable table, String name, MatchMethod method) {
         table.converter(name)
-                .turns(input(method), SampleType.STR)
+                .converts(input(method), SampleType.STR)
                 .takes(required("map_file", ArgumentType.MAP))
                 .compiledBy(
                         arguments -> {
@@ -78,7 +78,7 @@ final class MapConverters {
     private static void define(
             ConverterTable table, String name, MatchMethod method, SampleType output) {
         table.converter(name)
-                .turns(input(method), output)
+                .converts(input(method), output)
                 .takes(
                         required("map_file", ArgumentType.MAP),
                         optional("default_value", ArgumentType.TEXT))
@@ -117,12 +117,12 @@ final class MapConverters {
                 throw new ArgumentException(0, "cannot read the map file '" + path + "'");
             }
             return set.view(method, false, output);
-        } catch (BadPatternException wrong) {
+        } catch (BadPatternException e) {
             String where =
-                    wrong.line() == 0
+                    e.line() == 0
                             ? ""
-                            : "map file '%s' line %d: ".formatted(path, wrong.line());
-            throw new ArgumentException(0, where + wrong.reason());
+                            : "map file '%s' line %d: ".formatted(path, e.line());
+            throw new ArgumentException(0, where + e.reason());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /** Converters that inspect the first packet of an MQTT client or server (manual section 7.3.1). */
 final class MqttConverters {
-    private static final List<String> OF_CONNECT =
+    private static final List<String> CONNECT_FIELDS =
             List.of(
                     "flags",
                     "protocol_name",
@@ -23,21 +23,21 @@ final class MqttConverters {
                     "username",
                     "password",
                     "keepalive");
-    private static final List<String> OF_CONNACK =
+    private static final List<String> CONNACK_FIELDS =
             List.of("flags", "reason_code", "protocol_version");
 
     private MqttConverters() {}
 
     static void register(ConverterTable table) {
         table.converter("mqtt_is_valid")
-                .turns(SampleType.BIN, SampleType.BOOL)
+                .converts(SampleType.BIN, SampleType.BOOL)
                 .as(
                         (_, value) -> {
-                            MqttPacket packet = MqttPacket.read(BinaryConverters.octets(value));
+                            MqttPacket packet = MqttPacket.read(BinaryConverters.bytes(value));
                             return packet == null ? null : Value.of(packet.isValid());
                         });
         table.converter("mqtt_field_value")
-                .turns(SampleType.BIN, SampleType.STR)
+                .converts(SampleType.BIN, SampleType.STR)
                 .takes(
                         Parameter.required("packettype", ArgumentType.TEXT),
                         Parameter.required("field", ArgumentType.TEXT))
@@ -52,13 +52,13 @@ final class MqttConverters {
                     default -> throw new ArgumentException(0, "expected connect or connack");
                 };
         String name = arguments.text(1).toLowerCase(Locale.ROOT);
-        List<String> names = type == MqttPacket.CONNECT ? OF_CONNECT : OF_CONNACK;
+        List<String> names = type == MqttPacket.CONNECT ? CONNECT_FIELDS : CONNACK_FIELDS;
         if (!names.contains(name) && !MqttPacket.isProperty(name)) {
             throw new ArgumentException(
                     1, "expected a property's number or " + String.join(", ", names));
         }
         return (_, value) -> {
-            MqttPacket packet = MqttPacket.read(BinaryConverters.octets(value));
+            MqttPacket packet = MqttPacket.read(BinaryConverters.bytes(value));
             return packet == null ? null : Value.ofNullable(packet.field(type, name));
         };
     }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr.convert;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -34,13 +34,13 @@ final class MqttPacket {
     private boolean valid;
     private boolean hasProperties;
 
-    private MqttPacket(byte[] octets) {
-        in = ByteBuffer.wrap(octets);
+    private MqttPacket(byte[] bytes) {
+        in = ByteBuffer.wrap(bytes);
     }
 
     /** Parses a packet. Returns null while it is incomplete. */
-    static @Nullable MqttPacket read(byte[] octets) {
-        MqttPacket packet = new MqttPacket(octets);
+    static @Nullable MqttPacket read(byte[] bytes) {
+        MqttPacket packet = new MqttPacket(bytes);
         try {
             return packet.parse() ? packet : null;
         } catch (BufferUnderflowException incomplete) {
@@ -67,7 +67,7 @@ final class MqttPacket {
 
     /** Parses the packet (section 2.1). Returns whether enough data has arrived to decide its validity. */
     private boolean parse() {
-        int first = octet();
+        int first = readByte();
         type = first >> 4;
         int length = first == CONNECT << 4 || first == CONNACK << 4 ? variableInteger() : -1;
         if (length < 0 || length > in.remaining()) {
@@ -85,8 +85,8 @@ final class MqttPacket {
     /** Parses a CONNECT packet (section 3.1). */
     private boolean connect() {
         String protocol = text("protocol_name");
-        int version = number("protocol_version", octet());
-        int flags = number("flags", octet());
+        int version = number("protocol_version", readByte());
+        int flags = number("flags", readByte());
         number("keepalive", in.getChar());
         hasProperties = version == VERSION_5;
         boolean known =
@@ -115,8 +115,8 @@ final class MqttPacket {
 
     /** Parses a CONNACK packet (section 3.2), whose version can only be inferred from its length. */
     private boolean connack() {
-        int flags = number("flags", octet());
-        number("reason_code", octet());
+        int flags = number("flags", readByte());
+        number("reason_code", readByte());
         hasProperties = in.hasRemaining();
         number("protocol_version", hasProperties ? VERSION_5 : 4);
         return flags <= 1 && properties();
@@ -126,10 +126,10 @@ final class MqttPacket {
         int length = hasProperties ? variableInteger() : 0;
         int end = in.position() + length;
         while (in.position() < end) {
-            int id = octet();
+            int id = readByte();
             String name = Integer.toString(id);
             switch (formOf(id)) {
-                case BYTE -> number(name, octet());
+                case BYTE -> number(name, readByte());
                 case SHORT -> number(name, in.getChar());
                 case INTEGER -> number(name, in.getInt());
                 case TEXT -> text(name);
@@ -160,16 +160,16 @@ final class MqttPacket {
     private int variableInteger() {
         int value = 0;
         for (int i = 0; i < Integer.BYTES; i++) {
-            int octet = octet();
-            value |= (octet & 0x7F) << (7 * i);
-            if (octet < 0x80) {
+            int b = readByte();
+            value |= (b & 0x7F) << (7 * i);
+            if (b < 0x80) {
                 return value;
             }
         }
         return -1;
     }
 
-    private int octet() {
+    private int readByte() {
         return in.get() & 0xFF;
     }
 
@@ -179,9 +179,9 @@ final class MqttPacket {
     }
 
     private String text(String name) {
-        byte[] octets = new byte[in.getChar()];
-        in.get(octets);
-        String text = Octets.text(octets);
+        byte[] bytes = new byte[in.getChar()];
+        in.get(bytes);
+        String text = ByteStrings.text(bytes);
         fields.put(name, text);
         return text;
     }

@@ -29,9 +29,9 @@ final class PathText {
             }
         }
         String last = all[all.length - 1];
-        boolean folder = last.isEmpty() || last.equals(".") || last.equals("..");
+        boolean directory = last.isEmpty() || last.equals(".") || last.equals("..");
         String joined = "/" + String.join("/", segments);
-        return folder && !segments.isEmpty() ? joined + "/" : joined;
+        return directory && !segments.isEmpty() ? joined + "/" : joined;
     }
 
     /** Percent-encodes the characters that are not allowed in a request target. */

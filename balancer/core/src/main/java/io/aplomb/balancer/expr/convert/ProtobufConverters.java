@@ -39,7 +39,7 @@ final class ProtobufConverters {
 
     private static void define(ConverterTable table, String name, int headerLength) {
         table.converter(name)
-                .turns(BIN, ANY)
+                .converts(BIN, ANY)
                 .takes(
                         required("field_number", ArgumentType.TEXT),
                         optional("field_type", ArgumentType.TEXT))
@@ -59,7 +59,7 @@ final class ProtobufConverters {
             throw new ArgumentException(1, "Wrong protocol buffer type '" + type + "'.");
         }
         return (_, value) -> {
-            byte[] all = BinaryConverters.octets(value);
+            byte[] all = BinaryConverters.bytes(value);
             if (all.length < headerLength) {
                 return null;
             }
@@ -137,19 +137,19 @@ final class ProtobufConverters {
         };
     }
 
-    private static int varintEnd(byte[] octets, int from) {
-        for (int i = from; i < octets.length && i < from + 10; i++) {
-            if (octets[i] >= 0) {
+    private static int varintEnd(byte[] bytes, int from) {
+        for (int i = from; i < bytes.length && i < from + 10; i++) {
+            if (bytes[i] >= 0) {
                 return i + 1;
             }
         }
         return -1;
     }
 
-    private static long varint(byte[] octets, int from, int to) {
+    private static long varint(byte[] bytes, int from, int to) {
         long number = 0;
         for (int i = from; i < to; i++) {
-            number |= (octets[i] & 0x7FL) << (7 * (i - from));
+            number |= (bytes[i] & 0x7FL) << (7 * (i - from));
         }
         return number;
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Converters that use the sample to look up a backend, server or stick table entry (manual section 7.3.1). */
 final class StateConverters {
 
-    private static final Map<String, TableDataType> FIGURES =
+    private static final Map<String, TableDataType> COUNTERS =
             Map.ofEntries(
                     Map.entry("bytes_in_rate", TableDataType.BYTES_IN_RATE),
                     Map.entry("bytes_out_rate", TableDataType.BYTES_OUT_RATE),
@@ -58,10 +58,10 @@ final class StateConverters {
     private StateConverters() {}
 
     static void register(ConverterTable table) {
-        table.converter("nbsrv").turns(STR, SINT).as(StateConverters::usableServers);
-        table.converter("srv_queue").turns(STR, SINT).as(StateConverters::serverQueue);
+        table.converter("nbsrv").converts(STR, SINT).as(StateConverters::usableServers);
+        table.converter("srv_queue").converts(STR, SINT).as(StateConverters::serverQueue);
         table.converter("in_table")
-                .turns(ANY, BOOL)
+                .converts(ANY, BOOL)
                 .takes(TABLE)
                 .compiledBy(
                         arguments -> {
@@ -71,18 +71,18 @@ final class StateConverters {
                                 return Value.of(view != null && view.lookup(value) != null);
                             };
                         });
-        FIGURES.forEach((name, type) -> figure(table, name, type, 0));
-        figure(table, "kbytes_in", TableDataType.BYTES_IN_CNT, 10);
-        figure(table, "kbytes_out", TableDataType.BYTES_OUT_CNT, 10);
+        COUNTERS.forEach((name, type) -> counter(table, name, type, 0));
+        counter(table, "kbytes_in", TableDataType.BYTES_IN_CNT, 10);
+        counter(table, "kbytes_out", TableDataType.BYTES_OUT_CNT, 10);
         ARRAYS.forEach((name, type) -> array(table, name, type));
-        changing(table, "table_clr_gpc", (entry, index) -> entry.clear(TableDataType.GPC, index));
-        changing(
+        updater(table, "table_clr_gpc", (entry, index) -> entry.clear(TableDataType.GPC, index));
+        updater(
                 table,
                 "table_inc_gpc",
                 (entry, index) -> entry.increment(TableDataType.GPC, index));
         // HAProxy counts the lookup itself as a tracker.
         table.converter("table_trackers")
-                .turns(ANY, SINT)
+                .converts(ANY, SINT)
                 .takes(TABLE)
                 .compiledBy(
                         arguments ->
@@ -94,10 +94,10 @@ final class StateConverters {
         time(table, "table_idle", TableEntry::idleMs);
     }
 
-    private static void figure(
+    private static void counter(
             ConverterTable table, String name, TableDataType type, int shiftBits) {
         table.converter("table_" + name)
-                .turns(ANY, SINT)
+                .converts(ANY, SINT)
                 .takes(TABLE)
                 .compiledBy(
                         arguments ->
@@ -107,14 +107,14 @@ final class StateConverters {
                                         entry -> number(entry.value(type, 0), shiftBits)));
     }
 
-    private interface Change {
+    private interface Update {
         @Nullable Long of(TableEntry entry, int index);
     }
 
     /** Registers a converter that updates an array element, creating the entry if necessary. */
-    private static void changing(ConverterTable table, String name, Change change) {
+    private static void updater(ConverterTable table, String name, Update update) {
         table.converter(name)
-                .turns(ANY, SINT)
+                .converts(ANY, SINT)
                 .takes(required("idx", ArgumentType.INTEGER).within(0, 99), TABLE)
                 .compiledBy(
                         arguments -> {
@@ -123,14 +123,14 @@ final class StateConverters {
                             return (context, value) -> {
                                 TableView view = named(context, wanted);
                                 TableEntry entry = view == null ? null : view.obtain(value);
-                                return entry == null ? null : number(change.of(entry, index), 0);
+                                return entry == null ? null : number(update.of(entry, index), 0);
                             };
                         });
     }
 
     private static void array(ConverterTable table, String name, TableDataType type) {
         table.converter("table_" + name)
-                .turns(ANY, SINT)
+                .converts(ANY, SINT)
                 .takes(required("idx", ArgumentType.INTEGER).within(0, 99), TABLE)
                 .compiledBy(
                         arguments -> {
@@ -142,16 +142,16 @@ final class StateConverters {
                         });
     }
 
-    private static void time(ConverterTable table, String name, ToLongFunction<TableEntry> figure) {
+    private static void time(ConverterTable table, String name, ToLongFunction<TableEntry> getter) {
         table.converter(name)
-                .turns(ANY, SINT)
+                .converts(ANY, SINT)
                 .takes(TABLE, optional("default_value", ArgumentType.INTEGER))
                 .compiledBy(
                         arguments ->
                                 lookUp(
                                         arguments.text(0, ""),
                                         fallback(arguments),
-                                        entry -> Value.of(figure.applyAsLong(entry))));
+                                        entry -> Value.of(getter.applyAsLong(entry))));
     }
 
     private static @Nullable Long fallback(Arguments arguments) {
@@ -162,19 +162,19 @@ final class StateConverters {
         return number == null ? null : Value.of(number >> shiftBits);
     }
 
-    private interface Reading {
+    private interface EntryReader {
         @Nullable Value read(TableEntry entry);
     }
 
     private static CompiledConverter lookUp(
-            String table, @Nullable Long otherwise, Reading reading) {
+            String table, @Nullable Long defaultValue, EntryReader reader) {
         return (context, value) -> {
             TableView view = named(context, table);
             TableEntry entry = view == null ? null : view.lookup(value);
             if (entry == null) {
-                return otherwise == null ? null : Value.of(otherwise);
+                return defaultValue == null ? null : Value.of(defaultValue);
             }
-            return reading.read(entry);
+            return reader.read(entry);
         };
     }
 

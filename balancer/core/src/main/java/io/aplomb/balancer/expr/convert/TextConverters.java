@@ -34,9 +34,9 @@ final class TextConverters {
         plain(table, "cut_crlf", TextConverters::cutAtLineEnd);
         plain(table, "host_only", text -> lower(HostText.of(text).host()));
         table.converter("port_only")
-                .turns(STR, SINT)
+                .converts(STR, SINT)
                 .as((_, value) -> Value.of(HostText.of(text(value)).port()));
-        table.converter("length").turns(STR, SINT).as((_, value) -> Value.of(text(value).length()));
+        table.converter("length").converts(STR, SINT).as((_, value) -> Value.of(text(value).length()));
         plain(table, "reverse", text -> new StringBuilder(text).reverse().toString());
         table.converter("reverse_dom").as((_, value) -> labelsReversed(text(value)));
         table.converter("param")
@@ -63,7 +63,7 @@ final class TextConverters {
                             return (_, value) -> Value.of(trimEnd(text(value), chars));
                         });
         table.converter("iif")
-                .turns(BOOL, STR)
+                .converts(BOOL, STR)
                 .takes(required("true", ArgumentType.TEXT), required("false", ArgumentType.TEXT))
                 .compiledBy(
                         arguments -> {
@@ -78,7 +78,7 @@ final class TextConverters {
                         optional("flags", ArgumentType.TEXT))
                 .compiledBy(TextConverters::substitution);
         table.converter("debug")
-                .turns(ANY, ANY)
+                .converts(ANY, ANY)
                 .takes(
                         optional("prefix", ArgumentType.TEXT),
                         optional("destination", ArgumentType.TEXT))
@@ -89,13 +89,13 @@ final class TextConverters {
         String prefix = arguments.text(0, "");
         String sink = arguments.text(1, "buf0");
         return (context, value) -> {
-            String shown =
+            String printable =
                     value.castTo(SampleType.STR) instanceof Value.TextValue(String text)
                             ? text.replaceAll("[^ -~]", ".")
                             : "";
             context.debug(
                     sink,
-                    "[debug] %s: type=%s <%s>".formatted(prefix, value.type().label(), shown));
+                    "[debug] %s: type=%s <%s>".formatted(prefix, value.type().label(), printable));
             return value;
         };
     }
@@ -189,11 +189,11 @@ final class TextConverters {
         Pattern regex;
         try {
             regex = Regexes.compile(arguments.text(0), flags.indexOf('i') >= 0);
-        } catch (PatternSyntaxException wrong) {
+        } catch (PatternSyntaxException e) {
             throw new ArgumentException(
                     0,
                     "regex '%s' is invalid: %s"
-                            .formatted(arguments.text(0), wrong.getDescription()));
+                            .formatted(arguments.text(0), e.getDescription()));
         }
         String replacement = arguments.text(1);
         return (_, value) -> Value.of(substitute(regex, text(value), replacement, all));
@@ -208,7 +208,7 @@ final class TextConverters {
             out.append(text, copied, RegexGroups.start(matcher));
             out.append(Replacement.expand(matcher, replacement));
             copied = matcher.end();
-            matcher = all ? Regexes.searchOn(matcher) : null;
+            matcher = all ? Regexes.searchNext(matcher) : null;
         }
         return out.append(text, copied, text.length()).toString();
     }

@@ -31,7 +31,7 @@ final class TimeConverters {
 
     static void register(ConverterTable table) {
         table.converter("http_date")
-                .turns(SINT, STR)
+                .converts(SINT, STR)
                 .takes(OFFSET, optional("unit", ArgumentType.TEXT))
                 .compiledBy(TimeConverters::httpDate);
         formatted(table, "ltime", 1, SampleContext::timeZone);
@@ -48,7 +48,7 @@ final class TimeConverters {
             long perSecond,
             Function<SampleContext, ZoneId> zone) {
         table.converter(name)
-                .turns(SINT, STR)
+                .converts(SINT, STR)
                 .takes(FORMAT, OFFSET)
                 .compiledBy(
                         arguments -> {

@@ -32,7 +32,7 @@ final class VariableConverters {
 
     static void register(ConverterTable table) {
         table.converter("set-var")
-                .turns(ANY, ANY)
+                .converts(ANY, ANY)
                 .takes(
                         required("var", ArgumentType.VARIABLE),
                         CONDITION,
@@ -41,7 +41,7 @@ final class VariableConverters {
                         CONDITION)
                 .compiledBy(VariableConverters::set);
         table.converter("unset-var")
-                .turns(ANY, ANY)
+                .converts(ANY, ANY)
                 .takes(required("var", ArgumentType.VARIABLE))
                 .compiledBy(
                         arguments -> {
@@ -64,7 +64,7 @@ final class VariableConverters {
                         optional("suff", ArgumentType.TEXT))
                 .compiledBy(VariableConverters::addition);
         table.converter("strcmp")
-                .turns(STR, SINT)
+                .converts(STR, SINT)
                 .takes(required("var", ArgumentType.VARIABLE))
                 .compiledBy(
                         arguments -> {
@@ -72,7 +72,7 @@ final class VariableConverters {
                             return (context, value) -> comparison(context, name, value);
                         });
         table.converter("secure_memcmp")
-                .turns(BIN, BOOL)
+                .converts(BIN, BOOL)
                 .takes(required("var", ArgumentType.VARIABLE))
                 .compiledBy(
                         arguments -> {
@@ -176,6 +176,6 @@ final class VariableConverters {
                 ? null
                 : Value.of(
                         MessageDigest.isEqual(
-                                BinaryConverters.octets(value), BinaryConverters.octets(theirs)));
+                                BinaryConverters.bytes(value), BinaryConverters.bytes(theirs)));
     }
 }

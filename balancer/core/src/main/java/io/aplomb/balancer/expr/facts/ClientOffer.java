@@ -18,8 +18,8 @@ public record ClientOffer(
         Bytes signatures) {
 
     /** Returns a copy truncated to fit {@code tune.ssl.capture-buffer-size}. The lists fill the buffer in order. */
-    public ClientOffer within(int roomBytes) {
-        int left = roomBytes;
+    public ClientOffer truncatedTo(int capacityBytes) {
+        int left = capacityBytes;
         List<Bytes> kept = new ArrayList<>();
         for (Bytes list :
                 List.of(ciphers, extensions, groups, pointFormats, versions, signatures)) {

@@ -7,7 +7,7 @@ public interface Payload {
     int length();
 
     /** Returns one byte as a value from 0 to 255. */
-    int octet(int index);
+    int byteAt(int index);
 
     /** Returns a copy of a range, which must be within the payload. */
     byte[] slice(int offset, int length);

@@ -33,9 +33,9 @@ public record VariableTarget(VariableName name, List<When> conditions) {
         IFLT;
 
         /** Returns the condition with this name, or null. */
-        public static @Nullable When of(String word) {
+        public static @Nullable When of(String keyword) {
             for (When when : values()) {
-                if (when.name().equalsIgnoreCase(word)) {
+                if (when.name().equalsIgnoreCase(keyword)) {
                     return when;
                 }
             }
@@ -65,7 +65,7 @@ public record VariableTarget(VariableName name, List<When> conditions) {
         private static boolean isEmpty(Value value) {
             return switch (value) {
                 case Value.TextValue(String text) -> text.isEmpty();
-                case Value.BinaryValue(byte[] octets) -> octets.length == 0;
+                case Value.BinaryValue(byte[] bytes) -> bytes.length == 0;
                 case Value.BoolValue _, Value.IntValue _, Value.IpValue _, Value.MethodValue _ ->
                         false;
             };

@@ -9,7 +9,7 @@ import io.aplomb.balancer.expr.ArgumentException;
 import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.SampleContext;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
@@ -28,7 +28,7 @@ final class AuthFetches {
     static void register(FetchTable table) {
         table.fetch("http_auth")
                 .takes(required("userlist", ArgumentType.USER_LIST))
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(REQUEST_HEAD)
                 .compiledBy(
                         arguments -> {
@@ -71,7 +71,7 @@ final class AuthFetches {
             }
             try {
                 byte[] decoded = Base64.getDecoder().decode(value.substring(6).strip());
-                String pair = Octets.text(decoded);
+                String pair = ByteStrings.text(decoded);
                 int colon = pair.indexOf(':');
                 return colon < 0
                         ? null

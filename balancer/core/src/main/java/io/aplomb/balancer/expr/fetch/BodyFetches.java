@@ -20,15 +20,15 @@ final class BodyFetches {
 
     private static void define(FetchTable table, Direction direction, String name) {
         table.fetch(name)
-                .gives(BIN)
+                .returns(BIN)
                 .reads(direction.body)
                 .as(fetch(direction, body -> Value.of(body.slice(0, body.length()))));
         table.fetch(name + "_len")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(direction.body)
                 .as(fetch(direction, body -> Value.of(body.length())));
         table.fetch(name + "_size")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(direction.body)
                 .as(fetch(direction, BodyFetches::size));
     }
@@ -38,7 +38,7 @@ final class BodyFetches {
     }
 
     private static CompiledFetch fetch(Direction direction, Function<Payload, Value> read) {
-        return new Moving(
+        return new IncrementalFetch(
                 context -> {
                     Payload body = direction.body(context);
                     return body == null ? null : read.apply(body);

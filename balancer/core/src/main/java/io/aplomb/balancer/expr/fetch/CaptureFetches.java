@@ -67,12 +67,12 @@ final class CaptureFetches {
             if (line == null) {
                 return new RequestLine(null, null, null);
             }
-            String[] words = line.split(" ", -1);
-            String target = words.length > 1 ? words[1] : null;
+            String[] parts = line.split(" ", -1);
+            String target = parts.length > 1 ? parts[1] : null;
             return new RequestLine(
-                    words[0],
+                    parts[0],
                     target == null ? null : path(target),
-                    words.length > 2 ? words[2] : "HTTP/1.0");
+                    parts.length > 2 ? parts[2] : "HTTP/1.0");
         }
 
         private static @Nullable String path(String target) {

@@ -112,7 +112,7 @@ final class CertificateFetches {
             SampleType type,
             Function<X509Certificate, @Nullable Value> read) {
         table.fetch(owner.prefix + name)
-                .gives(type)
+                .returns(type)
                 .reads(owner.requirement())
                 .as(
                         context -> {
@@ -182,9 +182,9 @@ final class CertificateFetches {
 
     private static Value serial(X509Certificate certificate) {
         BigInteger serial = certificate.getSerialNumber().abs();
-        byte[] octets = serial.toByteArray();
-        boolean signOctet = octets.length > 1 && octets[0] == 0;
-        return Value.of(signOctet ? Arrays.copyOfRange(octets, 1, octets.length) : octets);
+        byte[] bytes = serial.toByteArray();
+        boolean signByte = bytes.length > 1 && bytes[0] == 0;
+        return Value.of(signByte ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
     }
 
     @SuppressWarnings("JavaUtilDate") // X509Certificate returns Date

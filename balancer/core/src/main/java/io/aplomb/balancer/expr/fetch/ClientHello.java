@@ -1,7 +1,7 @@
 package io.aplomb.balancer.expr.fetch;
 
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,17 +46,17 @@ record ClientHello(
         if (payload == null || payload.length() == 0) {
             return PARTIAL;
         }
-        if (payload.octet(0) != HANDSHAKE) {
+        if (payload.byteAt(0) != HANDSHAKE) {
             return OTHER;
         }
         if (payload.length() < RECORD_HEADER) {
             return PARTIAL;
         }
-        int recordLength = payload.octet(3) << 8 | payload.octet(4);
-        if (payload.octet(1) < 3 || recordLength < MIN_RECORD) {
+        int recordLength = payload.byteAt(3) << 8 | payload.byteAt(4);
+        if (payload.byteAt(1) < 3 || recordLength < MIN_RECORD) {
             return OTHER;
         }
-        if (payload.length() > RECORD_HEADER && payload.octet(RECORD_HEADER) != CLIENT_HELLO) {
+        if (payload.length() > RECORD_HEADER && payload.byteAt(RECORD_HEADER) != CLIENT_HELLO) {
             return OTHER;
         }
         if (payload.length() < RECORD_HEADER + recordLength) {
@@ -79,17 +79,17 @@ record ClientHello(
         List<String> alpn = List.of();
         boolean curves = false;
         int ticket = 0;
-        if (in.left() >= 2) {
+        if (in.remaining() >= 2) {
             in.skip(2);
         }
-        while (in.left() >= 4) {
+        while (in.remaining() >= 4) {
             int type = in.number(2);
-            Cursor extension = in.inside(in.number(2));
+            Cursor extension = in.slice(in.number(2));
             switch (type) {
                 case SERVER_NAME -> serverName = serverName(extension);
                 case ALPN -> alpn = alpn(extension);
                 case SUPPORTED_GROUPS -> curves = true;
-                case SESSION_TICKET -> ticket = extension.left() > 0 ? 2 : 1;
+                case SESSION_TICKET -> ticket = extension.remaining() > 0 ? 2 : 1;
                 default -> {}
             }
         }
@@ -106,7 +106,7 @@ record ClientHello(
     private static List<String> alpn(Cursor extension) {
         extension.skip(2);
         List<String> all = new ArrayList<>();
-        while (extension.left() > 0 && !extension.failed) {
+        while (extension.remaining() > 0 && !extension.failed) {
             all.add(extension.text(extension.number(1)));
         }
         return extension.failed ? List.of() : all;
@@ -122,12 +122,12 @@ record ClientHello(
             this.bytes = bytes;
         }
 
-        int left() {
+        int remaining() {
             return bytes.length - at;
         }
 
         void skip(int count) {
-            if (count > left()) {
+            if (count > remaining()) {
                 failed = true;
                 at = bytes.length;
             } else {
@@ -135,9 +135,9 @@ record ClientHello(
             }
         }
 
-        int number(int octets) {
+        int number(int byteCount) {
             int value = 0;
-            for (int i = 0; i < octets; i++) {
+            for (int i = 0; i < byteCount; i++) {
                 if (at == bytes.length) {
                     failed = true;
                     return 0;
@@ -150,10 +150,10 @@ record ClientHello(
         String text(int length) {
             int start = at;
             skip(length);
-            return failed ? "" : Octets.text(bytes, start, length);
+            return failed ? "" : ByteStrings.text(bytes, start, length);
         }
 
-        Cursor inside(int length) {
+        Cursor slice(int length) {
             int start = at;
             skip(length);
             return new Cursor(Arrays.copyOfRange(bytes, Math.min(start, at), at));

@@ -39,11 +39,11 @@ final class ConnectionFetches {
         addresses(table, "", SampleContext::clientConnection);
         addresses(table, "fc_", context -> context.clientConnection().transport());
         table.fetch("fc_http_major")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> httpMajor(context.clientConnection()));
         table.fetch("fc_rcvd_proxy")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> Value.of(context.clientConnection().hasProxyHeader()));
         table.fetch("fc_pp_authority")
@@ -61,7 +61,7 @@ final class ConnectionFetches {
                             return context -> proxyField(context, type);
                         });
         table.fetch("fc_err")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> Value.of(context.clientConnection().errorCode()));
         table.fetch("fc_err_str")
@@ -72,74 +72,74 @@ final class ConnectionFetches {
     private static void addresses(
             FetchTable table, String prefix, Function<SampleContext, ConnectionFacts> side) {
         table.fetch(prefix + "src")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> address(side.apply(context).source()));
         table.fetch(prefix + "dst")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> address(side.apply(context).destination()));
         table.fetch(prefix + "src_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> sourcePort(side.apply(context)));
         table.fetch(prefix + "dst_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> destinationPort(side.apply(context)));
         table.fetch(prefix + "src_is_local")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> Value.of(side.apply(context).sourceIsLocal()));
         table.fetch(prefix + "dst_is_local")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> Value.of(side.apply(context).destinationIsLocal()));
     }
 
     private static void server(FetchTable table) {
         table.fetch("bc_src")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(SERVER_CONNECTION)
                 .as(toServer(connection -> address(connection.source())));
         table.fetch("bc_dst")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(SERVER_CONNECTION)
                 .as(toServer(connection -> address(connection.destination())));
         table.fetch("bc_src_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(SERVER_CONNECTION)
                 .as(toServer(ConnectionFetches::sourcePort));
         table.fetch("bc_dst_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(SERVER_CONNECTION)
                 .as(toServer(ConnectionFetches::destinationPort));
         table.fetch("bc_http_major")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(SERVER_CONNECTION)
                 .as(toServer(ConnectionFetches::httpMajor));
         table.fetch("bc_err")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(SERVER_CONNECTION)
-                .as(onceOpen(connection -> Value.of(connection.errorCode())));
+                .as(ifConnected(connection -> Value.of(connection.errorCode())));
         table.fetch("bc_err_str")
                 .reads(SERVER_CONNECTION)
-                .as(onceOpen(ConnectionFetches::errorText));
+                .as(ifConnected(ConnectionFetches::errorText));
     }
 
     private static void listener(FetchTable table) {
-        table.fetch("so_id").gives(SINT).reads(CLIENT_CONNECTION).as(ConnectionFetches::socketId);
+        table.fetch("so_id").returns(SINT).reads(CLIENT_CONNECTION).as(ConnectionFetches::socketId);
         table.fetch("so_name").reads(CLIENT_CONNECTION).as(ConnectionFetches::socketName);
         table.fetch("so_addr")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> address(context.clientConnection().socketAddress()));
         table.fetch("so_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(context -> socketPort(context.clientConnection()));
         table.fetch("dst_conn")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
                 .as(ConnectionFetches::socketConnections);
     }
@@ -155,25 +155,25 @@ final class ConnectionFetches {
         count(table, "fc_reordering", TcpFacts::reordering);
     }
 
-    private static void count(FetchTable table, String name, ToLongFunction<TcpFacts> figure) {
-        table.fetch(name).gives(SINT).reads(CLIENT_CONNECTION).as(kernel(figure, 1));
+    private static void count(FetchTable table, String name, ToLongFunction<TcpFacts> metric) {
+        table.fetch(name).returns(SINT).reads(CLIENT_CONNECTION).as(kernel(metric, 1));
     }
 
-    private static void time(FetchTable table, String name, ToLongFunction<TcpFacts> figureUs) {
+    private static void time(FetchTable table, String name, ToLongFunction<TcpFacts> metricUs) {
         Parameter unit = optional("unit", ArgumentType.TEXT);
         table.fetch("fc_" + name)
                 .takes(unit)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(CLIENT_CONNECTION)
-                .compiledBy(arguments -> kernel(figureUs, unitUs(arguments)));
+                .compiledBy(arguments -> kernel(metricUs, unitUs(arguments)));
         table.fetch("bc_" + name)
                 .takes(unit)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(SERVER_CONNECTION)
                 .compiledBy(
                         arguments -> {
                             long divisor = unitUs(arguments);
-                            return toServer(server -> figure(server, figureUs, divisor));
+                            return toServer(server -> tcpMetric(server, metricUs, divisor));
                         });
     }
 
@@ -185,17 +185,17 @@ final class ConnectionFetches {
         };
     }
 
-    private static CompiledFetch kernel(ToLongFunction<TcpFacts> figure, long divisor) {
-        return context -> figure(context.clientConnection(), figure, divisor);
+    private static CompiledFetch kernel(ToLongFunction<TcpFacts> metric, long divisor) {
+        return context -> tcpMetric(context.clientConnection(), metric, divisor);
     }
 
-    private static @Nullable Value figure(
-            ConnectionFacts connection, ToLongFunction<TcpFacts> figure, long divisor) {
+    private static @Nullable Value tcpMetric(
+            ConnectionFacts connection, ToLongFunction<TcpFacts> metric, long divisor) {
         TcpFacts tcp = connection.tcp();
-        return tcp == null ? null : Value.of(figure.applyAsLong(tcp) / divisor);
+        return tcp == null ? null : Value.of(metric.applyAsLong(tcp) / divisor);
     }
 
-    private static CompiledFetch onceOpen(Function<ConnectionFacts, Value> read) {
+    private static CompiledFetch ifConnected(Function<ConnectionFacts, Value> read) {
         return toServer(it -> it.errorCode() == ConnectionFacts.NEVER_OPEN ? null : read.apply(it));
     }
 

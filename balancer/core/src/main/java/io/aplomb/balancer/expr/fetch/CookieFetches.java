@@ -31,7 +31,7 @@ final class CookieFetches {
             FetchTable table, Direction direction, boolean number, String name, String... aliases) {
         table.fetch(name, aliases)
                 .takes(optional("name", ArgumentType.TEXT))
-                .gives(number ? SINT : STR)
+                .returns(number ? SINT : STR)
                 .reads(direction.head)
                 .compiledBy(arguments -> new CookieValue(direction, arguments.text(0, ""), number));
     }
@@ -40,7 +40,7 @@ final class CookieFetches {
             FetchTable table, Direction direction, String name, String... aliases) {
         table.fetch(name, aliases)
                 .takes(optional("name", ArgumentType.TEXT))
-                .gives(SINT)
+                .returns(SINT)
                 .reads(direction.head)
                 .compiledBy(
                         arguments -> {

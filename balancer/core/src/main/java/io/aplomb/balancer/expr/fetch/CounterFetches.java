@@ -34,46 +34,46 @@ final class CounterFetches {
     private static final int NAMED_SLOTS = 3;
 
     /** Counters available under every prefix: the name without prefix, the data type and the operation. */
-    private static final List<Figure> FIGURES =
+    private static final List<CounterSpec> COUNTERS =
             List.of(
-                    new Figure("bytes_in_rate", TableDataType.BYTES_IN_RATE, Use.READ),
-                    new Figure("bytes_out_rate", TableDataType.BYTES_OUT_RATE, Use.READ),
-                    new Figure("clr_gpc", TableDataType.GPC, Use.CLEAR),
-                    new Figure("clr_gpc0", TableDataType.GPC0, Use.CLEAR),
-                    new Figure("clr_gpc1", TableDataType.GPC1, Use.CLEAR),
-                    new Figure("conn_cnt", TableDataType.CONN_CNT, Use.READ),
-                    new Figure("conn_cur", TableDataType.CONN_CUR, Use.READ),
-                    new Figure("conn_rate", TableDataType.CONN_RATE, Use.READ),
-                    new Figure("get_gpc", TableDataType.GPC, Use.READ),
-                    new Figure("get_gpc0", TableDataType.GPC0, Use.READ),
-                    new Figure("get_gpc1", TableDataType.GPC1, Use.READ),
-                    new Figure("get_gpt", TableDataType.GPT, Use.READ),
-                    new Figure("get_gpt0", TableDataType.GPT0, Use.READ),
-                    new Figure("gpc0_rate", TableDataType.GPC0_RATE, Use.READ),
-                    new Figure("gpc1_rate", TableDataType.GPC1_RATE, Use.READ),
-                    new Figure("gpc_rate", TableDataType.GPC_RATE, Use.READ),
-                    new Figure("http_err_cnt", TableDataType.HTTP_ERR_CNT, Use.READ),
-                    new Figure("http_err_rate", TableDataType.HTTP_ERR_RATE, Use.READ),
-                    new Figure("http_fail_cnt", TableDataType.HTTP_FAIL_CNT, Use.READ),
-                    new Figure("http_fail_rate", TableDataType.HTTP_FAIL_RATE, Use.READ),
-                    new Figure("http_req_cnt", TableDataType.HTTP_REQ_CNT, Use.READ),
-                    new Figure("http_req_rate", TableDataType.HTTP_REQ_RATE, Use.READ),
-                    new Figure("inc_gpc", TableDataType.GPC, Use.INCREMENT),
-                    new Figure("inc_gpc0", TableDataType.GPC0, Use.INCREMENT),
-                    new Figure("inc_gpc1", TableDataType.GPC1, Use.INCREMENT),
-                    new Figure("kbytes_in", TableDataType.BYTES_IN_CNT, Use.READ_KILO),
-                    new Figure("kbytes_out", TableDataType.BYTES_OUT_CNT, Use.READ_KILO),
-                    new Figure("sess_cnt", TableDataType.SESS_CNT, Use.READ),
-                    new Figure("sess_rate", TableDataType.SESS_RATE, Use.READ));
+                    new CounterSpec("bytes_in_rate", TableDataType.BYTES_IN_RATE, Operation.READ),
+                    new CounterSpec("bytes_out_rate", TableDataType.BYTES_OUT_RATE, Operation.READ),
+                    new CounterSpec("clr_gpc", TableDataType.GPC, Operation.CLEAR),
+                    new CounterSpec("clr_gpc0", TableDataType.GPC0, Operation.CLEAR),
+                    new CounterSpec("clr_gpc1", TableDataType.GPC1, Operation.CLEAR),
+                    new CounterSpec("conn_cnt", TableDataType.CONN_CNT, Operation.READ),
+                    new CounterSpec("conn_cur", TableDataType.CONN_CUR, Operation.READ),
+                    new CounterSpec("conn_rate", TableDataType.CONN_RATE, Operation.READ),
+                    new CounterSpec("get_gpc", TableDataType.GPC, Operation.READ),
+                    new CounterSpec("get_gpc0", TableDataType.GPC0, Operation.READ),
+                    new CounterSpec("get_gpc1", TableDataType.GPC1, Operation.READ),
+                    new CounterSpec("get_gpt", TableDataType.GPT, Operation.READ),
+                    new CounterSpec("get_gpt0", TableDataType.GPT0, Operation.READ),
+                    new CounterSpec("gpc0_rate", TableDataType.GPC0_RATE, Operation.READ),
+                    new CounterSpec("gpc1_rate", TableDataType.GPC1_RATE, Operation.READ),
+                    new CounterSpec("gpc_rate", TableDataType.GPC_RATE, Operation.READ),
+                    new CounterSpec("http_err_cnt", TableDataType.HTTP_ERR_CNT, Operation.READ),
+                    new CounterSpec("http_err_rate", TableDataType.HTTP_ERR_RATE, Operation.READ),
+                    new CounterSpec("http_fail_cnt", TableDataType.HTTP_FAIL_CNT, Operation.READ),
+                    new CounterSpec("http_fail_rate", TableDataType.HTTP_FAIL_RATE, Operation.READ),
+                    new CounterSpec("http_req_cnt", TableDataType.HTTP_REQ_CNT, Operation.READ),
+                    new CounterSpec("http_req_rate", TableDataType.HTTP_REQ_RATE, Operation.READ),
+                    new CounterSpec("inc_gpc", TableDataType.GPC, Operation.INCREMENT),
+                    new CounterSpec("inc_gpc0", TableDataType.GPC0, Operation.INCREMENT),
+                    new CounterSpec("inc_gpc1", TableDataType.GPC1, Operation.INCREMENT),
+                    new CounterSpec("kbytes_in", TableDataType.BYTES_IN_CNT, Operation.READ_KILO),
+                    new CounterSpec("kbytes_out", TableDataType.BYTES_OUT_CNT, Operation.READ_KILO),
+                    new CounterSpec("sess_cnt", TableDataType.SESS_CNT, Operation.READ),
+                    new CounterSpec("sess_rate", TableDataType.SESS_RATE, Operation.READ));
 
-    private enum Use {
+    private enum Operation {
         READ,
         READ_KILO,
         INCREMENT,
         CLEAR
     }
 
-    private record Figure(String name, TableDataType type, Use use) {
+    private record CounterSpec(String name, TableDataType type, Operation operation) {
 
         boolean indexed() {
             return type.isArray();
@@ -85,7 +85,7 @@ final class CounterFetches {
                 return Value.of(0L);
             }
             Long number =
-                    switch (use) {
+                    switch (operation) {
                         case READ, READ_KILO -> entry.value(type, index);
                         case INCREMENT -> entry.increment(type, index);
                         case CLEAR -> entry.clear(type, index);
@@ -93,28 +93,28 @@ final class CounterFetches {
             if (number == null) {
                 return null;
             }
-            return Value.of(use == Use.READ_KILO ? number >> 10 : number);
+            return Value.of(operation == Operation.READ_KILO ? number >> 10 : number);
         }
     }
 
     private CounterFetches() {}
 
     static void register(FetchTable table) {
-        for (Figure figure : FIGURES) {
-            tracked(table, figure);
-            ofSource(table, figure);
+        for (CounterSpec spec : COUNTERS) {
+            tracked(table, spec);
+            ofSource(table, spec);
         }
         trackers(table);
         keys(table);
         table.fetch("src_updt_conn_cnt")
                 .takes(optional("table", ArgumentType.TABLE))
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.CLIENT_CONNECTION)
                 .compiledBy(
                         arguments -> {
                             String name = arguments.textOrNull(0);
-                            Figure figure = new Figure("", TableDataType.CONN_CNT, Use.INCREMENT);
-                            return context -> sourceFigure(context, name, figure, 0);
+                            CounterSpec spec = new CounterSpec("", TableDataType.CONN_CNT, Operation.INCREMENT);
+                            return context -> sourceValue(context, name, spec, 0);
                         });
         ofTable(table, "table_cnt", TableView::used);
         ofTable(table, "table_avl", TableView::available);
@@ -124,14 +124,14 @@ final class CounterFetches {
     private static void keys(FetchTable table) {
         table.fetch("sc_key")
                 .takes(required("ctr", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE))
-                .gives(SampleType.ANY)
+                .returns(SampleType.ANY)
                 .compiledBy(arguments -> key((int) arguments.integer(0)));
         for (int i = 0; i < NAMED_SLOTS; i++) {
-            table.fetch("sc" + i + "_key").gives(SampleType.ANY).as(key(i));
+            table.fetch("sc" + i + "_key").returns(SampleType.ANY).as(key(i));
         }
         table.fetch("src_key")
                 .takes(optional("table", ArgumentType.TABLE))
-                .gives(SampleType.ANY)
+                .returns(SampleType.ANY)
                 .reads(Requirement.CLIENT_CONNECTION)
                 .compiledBy(
                         arguments -> {
@@ -155,61 +155,61 @@ final class CounterFetches {
                 : Value.of(source).castTo(table.keyType());
     }
 
-    private static void tracked(FetchTable table, Figure figure) {
+    private static void tracked(FetchTable table, CounterSpec spec) {
         Parameter index = required("idx", ArgumentType.INTEGER).within(0, MAX_ARRAY_INDEX);
         Parameter slot = required("ctr", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE);
         Parameter name = optional("table", ArgumentType.TABLE);
-        int first = figure.indexed() ? 1 : 0;
-        table.fetch("sc_" + figure.name())
+        int first = spec.indexed() ? 1 : 0;
+        table.fetch("sc_" + spec.name())
                 .takes(
-                        figure.indexed()
+                        spec.indexed()
                                 ? new Parameter[] {index, slot, name}
                                 : new Parameter[] {slot, name})
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
-                            int at = figure.indexed() ? (int) arguments.integer(0) : 0;
+                            int at = spec.indexed() ? (int) arguments.integer(0) : 0;
                             int number = (int) arguments.integer(first);
                             String other = arguments.textOrNull(first + 1);
-                            return context -> slotFigure(context, number, other, figure, at);
+                            return context -> slotValue(context, number, other, spec, at);
                         });
-        if (figure.indexed() && figure.use() == Use.CLEAR) {
+        if (spec.indexed() && spec.operation() == Operation.CLEAR) {
             // This is the only array fetch with a slot number in its name.
-            table.fetch("sc1_" + figure.name())
+            table.fetch("sc1_" + spec.name())
                     .takes(index, name)
-                    .gives(SINT)
+                    .returns(SINT)
                     .compiledBy(
                             arguments -> {
                                 int at = (int) arguments.integer(0);
                                 String other = arguments.textOrNull(1);
-                                return context -> slotFigure(context, 1, other, figure, at);
+                                return context -> slotValue(context, 1, other, spec, at);
                             });
         }
-        for (int i = 0; i < NAMED_SLOTS && !figure.indexed(); i++) {
+        for (int i = 0; i < NAMED_SLOTS && !spec.indexed(); i++) {
             int number = i;
-            table.fetch("sc" + i + "_" + figure.name())
+            table.fetch("sc" + i + "_" + spec.name())
                     .takes(name)
-                    .gives(SINT)
+                    .returns(SINT)
                     .compiledBy(
                             arguments -> {
                                 String other = arguments.textOrNull(0);
-                                return context -> slotFigure(context, number, other, figure, 0);
+                                return context -> slotValue(context, number, other, spec, 0);
                             });
         }
     }
 
-    private static void ofSource(FetchTable table, Figure figure) {
+    private static void ofSource(FetchTable table, CounterSpec spec) {
         Parameter index = required("idx", ArgumentType.INTEGER).within(0, MAX_ARRAY_INDEX);
         Parameter name = optional("table", ArgumentType.TABLE);
-        table.fetch("src_" + figure.name())
-                .takes(figure.indexed() ? new Parameter[] {index, name} : new Parameter[] {name})
-                .gives(SINT)
+        table.fetch("src_" + spec.name())
+                .takes(spec.indexed() ? new Parameter[] {index, name} : new Parameter[] {name})
+                .returns(SINT)
                 .reads(Requirement.CLIENT_CONNECTION)
                 .compiledBy(
                         arguments -> {
-                            int at = figure.indexed() ? (int) arguments.integer(0) : 0;
-                            String wanted = arguments.textOrNull(figure.indexed() ? 1 : 0);
-                            return context -> sourceFigure(context, wanted, figure, at);
+                            int at = spec.indexed() ? (int) arguments.integer(0) : 0;
+                            String wanted = arguments.textOrNull(spec.indexed() ? 1 : 0);
+                            return context -> sourceValue(context, wanted, spec, at);
                         });
     }
 
@@ -218,7 +218,7 @@ final class CounterFetches {
         Parameter name = optional("table", ArgumentType.TABLE);
         table.fetch("sc_tracked")
                 .takes(slot, name)
-                .gives(BOOL)
+                .returns(BOOL)
                 .compiledBy(
                         arguments -> {
                             Slot read =
@@ -227,7 +227,7 @@ final class CounterFetches {
                         });
         table.fetch("sc_trackers")
                 .takes(slot, name)
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
                             Slot read =
@@ -238,7 +238,7 @@ final class CounterFetches {
             int number = i;
             table.fetch("sc" + i + "_tracked")
                     .takes(name)
-                    .gives(BOOL)
+                    .returns(BOOL)
                     .compiledBy(
                             arguments -> {
                                 Slot read = new Slot(number, arguments.textOrNull(0));
@@ -246,7 +246,7 @@ final class CounterFetches {
                             });
             table.fetch("sc" + i + "_trackers")
                     .takes(name)
-                    .gives(SINT)
+                    .returns(SINT)
                     .compiledBy(
                             arguments -> {
                                 Slot read = new Slot(number, arguments.textOrNull(0));
@@ -255,16 +255,16 @@ final class CounterFetches {
         }
     }
 
-    private static void ofTable(FetchTable table, String name, ToLongFunction<TableView> figure) {
+    private static void ofTable(FetchTable table, String name, ToLongFunction<TableView> spec) {
         table.fetch(name)
                 .takes(optional("table", ArgumentType.TABLE))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
                             Function<SampleContext, @Nullable TableView> find = tableOf(arguments);
                             return context -> {
                                 TableView view = find.apply(context);
-                                return view == null ? null : Value.of(figure.applyAsLong(view));
+                                return view == null ? null : Value.of(spec.applyAsLong(view));
                             };
                         });
     }
@@ -294,22 +294,22 @@ final class CounterFetches {
         }
     }
 
-    private static @Nullable Value slotFigure(
-            SampleContext context, int slot, @Nullable String table, Figure figure, int index) {
+    private static @Nullable Value slotValue(
+            SampleContext context, int slot, @Nullable String table, CounterSpec spec, int index) {
         TrackedCounter tracked = context.tables().tracked(slot);
-        return tracked == null ? null : figure.of(new Slot(slot, table).entry(context), index);
+        return tracked == null ? null : spec.of(new Slot(slot, table).entry(context), index);
     }
 
-    private static @Nullable Value sourceFigure(
-            SampleContext context, @Nullable String name, Figure figure, int index) {
+    private static @Nullable Value sourceValue(
+            SampleContext context, @Nullable String name, CounterSpec spec, int index) {
         IpAddress source = context.clientConnection().source();
         TableView table = table(context, name);
         if (source == null || table == null) {
             return null;
         }
         Value key = Value.of(source);
-        boolean makes = figure.use() == Use.INCREMENT || figure.use() == Use.CLEAR;
-        return figure.of(makes ? table.obtain(key) : table.lookup(key), index);
+        boolean createsEntry = spec.operation() == Operation.INCREMENT || spec.operation() == Operation.CLEAR;
+        return spec.of(createsEntry ? table.obtain(key) : table.lookup(key), index);
     }
 
     /** Returns the named table or, without a name, the table of the current section, backend or frontend. */

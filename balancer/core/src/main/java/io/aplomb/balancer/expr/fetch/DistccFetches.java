@@ -5,7 +5,7 @@ import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.Parameter;
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.HexFormat;
@@ -32,7 +32,7 @@ final class DistccFetches {
                 .takes(
                         Parameter.required("token", ArgumentType.TEXT),
                         Parameter.optional("occ", ArgumentType.INTEGER))
-                .gives(body ? SampleType.BIN : SampleType.SINT)
+                .returns(body ? SampleType.BIN : SampleType.SINT)
                 .reads(Direction.CURRENT.payload)
                 .compiledBy(
                         arguments -> {
@@ -48,7 +48,7 @@ final class DistccFetches {
                                                     token,
                                                     occurrence,
                                                     body);
-                            return new Moving(
+                            return new IncrementalFetch(
                                     read,
                                     context ->
                                             Direction.CURRENT.mayGrow(context)
@@ -61,7 +61,7 @@ final class DistccFetches {
         long at = 0;
         int seen = 0;
         while (payload != null && at + TOKEN_BYTES <= payload.length()) {
-            String token = Octets.text(payload.slice((int) at, TOKEN_BYTES));
+            String token = ByteStrings.text(payload.slice((int) at, TOKEN_BYTES));
             if (!token.chars().skip(NAME_BYTES).allMatch(HexFormat::isHexDigit)) {
                 return null;
             }

@@ -2,7 +2,7 @@ package io.aplomb.balancer.expr.fetch;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -123,17 +123,17 @@ public final class DistinguishedName {
         String dotted = dotted(identifier);
         String text =
                 tag == BMP_STRING
-                        ? Octets.encodeUtf8(new String(value, UTF_16BE))
-                        : Octets.text(value);
+                        ? ByteStrings.encodeUtf8(new String(value, UTF_16BE))
+                        : ByteStrings.text(value);
         return new Entry(SHORT_NAMES.getOrDefault(dotted, dotted), text);
     }
 
     private static String dotted(byte[] identifier) {
         StringBuilder out = new StringBuilder();
         long number = 0;
-        for (byte octet : identifier) {
-            number = number << 7 | (octet & 0x7F);
-            if (octet >= 0) {
+        for (byte b : identifier) {
+            number = number << 7 | (b & 0x7F);
+            if (b >= 0) {
                 if (out.isEmpty()) {
                     long first = Math.min(number / 40, 2);
                     out.append(first).append('.').append(number - first * 40);

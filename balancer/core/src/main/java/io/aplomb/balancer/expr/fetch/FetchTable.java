@@ -39,12 +39,12 @@ final class FetchTable {
             this.aliases = aliases;
         }
 
-        Definition takes(Parameter... taken) {
-            parameters = List.of(taken);
+        Definition takes(Parameter... declared) {
+            parameters = List.of(declared);
             return this;
         }
 
-        Definition gives(SampleType type) {
+        Definition returns(SampleType type) {
             output = type;
             return this;
         }

@@ -33,7 +33,7 @@ public final class Fetches {
         DistccFetches.register(table);
         ConnectionFetches.register(table);
         CounterFetches.register(table);
-        FigureFetches.register(table);
+        StreamMetricFetches.register(table);
         TlsFetches.register(table);
         CertificateFetches.register(table);
         PayloadFetches.register(table);

@@ -12,7 +12,7 @@ import io.aplomb.balancer.expr.Arguments;
 import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.Parameter;
 import io.aplomb.balancer.expr.SampleContext;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.net.IpAddress;
@@ -74,7 +74,7 @@ final class HeaderFetches {
         count(table, Direction.RESPONSE, false, "res.fhdr_cnt");
         list(table);
         for (Direction direction : new Direction[] {Direction.REQUEST, Direction.RESPONSE}) {
-            whole(table, direction);
+            allHeaders(table, direction);
         }
     }
 
@@ -88,7 +88,7 @@ final class HeaderFetches {
             String... aliases) {
         table.fetch(name, aliases)
                 .takes(NAME, OCCURRENCE)
-                .gives(type)
+                .returns(type)
                 .reads(direction.head)
                 .compiledBy(
                         arguments ->
@@ -147,7 +147,7 @@ final class HeaderFetches {
             FetchTable table, Direction direction, boolean split, String name, String... aliases) {
         table.fetch(name, aliases)
                 .takes(NAME)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(direction.head)
                 .compiledBy(
                         arguments -> {
@@ -193,7 +193,7 @@ final class HeaderFetches {
         return all.length() == 0 ? null : Value.of(all.toString());
     }
 
-    private static void whole(FetchTable table, Direction direction) {
+    private static void allHeaders(FetchTable table, Direction direction) {
         String prefix = direction == Direction.REQUEST ? "req." : "res.";
         table.fetch(prefix + "hdr_names")
                 .takes(optional("delim", ArgumentType.TEXT))
@@ -215,12 +215,12 @@ final class HeaderFetches {
                             return head == null ? null : lines(head);
                         });
         table.fetch(prefix + "hdrs_bin")
-                .gives(BIN)
+                .returns(BIN)
                 .reads(direction.head)
                 .as(
                         context -> {
                             HttpHead head = direction.head(context);
-                            return head == null ? null : counted(head);
+                            return head == null ? null : lengthPrefixed(head);
                         });
     }
 
@@ -245,7 +245,7 @@ final class HeaderFetches {
         return Value.of(out.append("\r\n").toString());
     }
 
-    private static Value counted(HttpHead head) {
+    private static Value lengthPrefixed(HttpHead head) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         head.forEach(
                 (name, value) -> {
@@ -259,7 +259,7 @@ final class HeaderFetches {
 
     private static void write(ByteArrayOutputStream out, String text) {
         writeVariableInteger(out, text.length());
-        out.writeBytes(Octets.of(text));
+        out.writeBytes(ByteStrings.of(text));
     }
 
     /** Writes a variable-length integer of HAProxy's SPOE protocol: 4 bits and a flag in the first byte, then 7 bits per byte. */

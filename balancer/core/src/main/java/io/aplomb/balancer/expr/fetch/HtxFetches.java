@@ -8,7 +8,7 @@ import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.Parameter;
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.http.HttpHead;
@@ -71,7 +71,7 @@ final class HtxFetches {
         number(table, "size", Message::sizeBytes);
         number(table, "nbblks", all -> all.blocks().size());
         table.fetch("internal.htx.has_eom")
-                .gives(SampleType.BOOL)
+                .returns(SampleType.BOOL)
                 .reads(Direction.CURRENT.head)
                 .as(reading(all -> Value.of(all.ended())));
         block(table, "size", SampleType.SINT, one -> Value.of(one.sizeBytes()));
@@ -83,12 +83,12 @@ final class HtxFetches {
                 "start_line",
                 SampleType.STR,
                 one -> Value.of(one.valueIf(Type.REQ_SL) + one.valueIf(Type.RES_SL)));
-        block(table, "data", SampleType.BIN, one -> Value.of(Octets.of(one.valueIf(Type.DATA))));
+        block(table, "data", SampleType.BIN, one -> Value.of(ByteStrings.of(one.valueIf(Type.DATA))));
     }
 
     private static void number(FetchTable table, String name, ToLongFunction<Message> read) {
         table.fetch("internal.htx." + name)
-                .gives(SampleType.SINT)
+                .returns(SampleType.SINT)
                 .reads(Direction.CURRENT.head)
                 .as(reading(all -> Value.of(read.applyAsLong(all))));
     }
@@ -97,7 +97,7 @@ final class HtxFetches {
             FetchTable table, String name, SampleType type, Function<Block, Value> read) {
         table.fetch("internal.htx_blk." + name)
                 .takes(Parameter.required("idx", ArgumentType.TEXT))
-                .gives(type)
+                .returns(type)
                 .reads(Direction.CURRENT.head)
                 .compiledBy(
                         arguments -> {
@@ -106,11 +106,11 @@ final class HtxFetches {
                         });
     }
 
-    private static int index(String word) throws ArgumentException {
-        if (word.matches("\\d{1,9}")) {
-            return Integer.parseInt(word);
+    private static int index(String text) throws ArgumentException {
+        if (text.matches("\\d{1,9}")) {
+            return Integer.parseInt(text);
         }
-        return switch (word) {
+        return switch (text) {
             case "head", "first" -> 0;
             case "tail" -> -1;
             default -> throw new ArgumentException(0, "expected a block number, head, first or tail");
@@ -145,7 +145,7 @@ final class HtxFetches {
                             Type.DATA,
                             body.length(),
                             "",
-                            Octets.text(body.slice(0, body.length()))));
+                            ByteStrings.text(body.slice(0, body.length()))));
         }
         boolean ended = body != null && body.complete() && body.length() < sizeBytes;
         if (ended && head.isChunked()) {

@@ -37,44 +37,44 @@ final class InternalFetches {
         constants(table);
         clock(table);
         process(table);
-        chance(table);
+        random(table);
         table.fetch("var")
                 .takes(
                         required("name", ArgumentType.VARIABLE),
                         optional("default", ArgumentType.TEXT))
-                .gives(ANY)
+                .returns(ANY)
                 .compiledBy(InternalFetches::variable);
     }
 
     private static void constants(FetchTable table) {
-        table.fetch("always_true").gives(BOOL).as(_ -> Value.of(true));
-        table.fetch("always_false").gives(BOOL).as(_ -> Value.of(false));
+        table.fetch("always_true").returns(BOOL).as(_ -> Value.of(true));
+        table.fetch("always_false").returns(BOOL).as(_ -> Value.of(false));
         table.fetch("str")
                 .takes(required("string", ArgumentType.TEXT))
                 .compiledBy(arguments -> constant(Value.of(arguments.text(0))));
         table.fetch("bool")
                 .takes(required("bool", ArgumentType.TEXT))
-                .gives(BOOL)
-                .compiledBy(arguments -> constant(Value.of(truth(arguments.text(0)))));
+                .returns(BOOL)
+                .compiledBy(arguments -> constant(Value.of(parseBoolean(arguments.text(0)))));
         table.fetch("int")
                 .takes(required("integer", ArgumentType.INTEGER))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(arguments -> constant(Value.of(arguments.integer(0))));
         table.fetch("ipv4")
                 .takes(required("ipv4", ArgumentType.IPV4))
-                .gives(IPV4)
+                .returns(IPV4)
                 .compiledBy(arguments -> constant(Value.of(arguments.address(0))));
         table.fetch("ipv6")
                 .takes(required("ipv6", ArgumentType.IPV6))
-                .gives(IPV6)
+                .returns(IPV6)
                 .compiledBy(arguments -> constant(Value.of(arguments.address(0))));
         table.fetch("bin")
                 .takes(required("hex", ArgumentType.TEXT))
-                .gives(BIN)
+                .returns(BIN)
                 .compiledBy(arguments -> constant(Value.of(hexadecimal(arguments.text(0)))));
         table.fetch("meth")
                 .takes(required("method", ArgumentType.TEXT))
-                .gives(METH)
+                .returns(METH)
                 .compiledBy(arguments -> constant(new Value.MethodValue(arguments.text(0))));
     }
 
@@ -83,10 +83,10 @@ final class InternalFetches {
                 .takes(
                         optional("offset", ArgumentType.INTEGER),
                         optional("unit", ArgumentType.TEXT))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(InternalFetches::date);
         table.fetch("date_us")
-                .gives(SINT)
+                .returns(SINT)
                 .as(context -> Value.of(Math.floorMod(context.wallClockUs(), MICROS)));
     }
 
@@ -99,29 +99,29 @@ final class InternalFetches {
                             return context -> Value.ofNullable(context.process().environment(name));
                         });
         table.fetch("hostname").as(context -> Value.of(context.process().hostName()));
-        table.fetch("nbproc").gives(SINT).as(context -> Value.of(context.process().processCount()));
-        table.fetch("proc").gives(SINT).as(context -> Value.of(context.process().processNumber()));
-        table.fetch("thread").gives(SINT).as(context -> Value.of(context.process().threadIndex()));
-        table.fetch("stopping").gives(BOOL).as(context -> Value.of(context.process().stopping()));
+        table.fetch("nbproc").returns(SINT).as(context -> Value.of(context.process().processCount()));
+        table.fetch("proc").returns(SINT).as(context -> Value.of(context.process().processNumber()));
+        table.fetch("thread").returns(SINT).as(context -> Value.of(context.process().threadIndex()));
+        table.fetch("stopping").returns(BOOL).as(context -> Value.of(context.process().stopping()));
         task(table, "cpu_calls", TaskFacts::calls);
         task(table, "cpu_ns_tot", TaskFacts::cpuNs);
         task(table, "cpu_ns_avg", task -> task.cpuNs() / Math.max(1, task.calls()));
         task(table, "lat_ns_tot", TaskFacts::latencyNs);
         task(table, "lat_ns_avg", task -> task.latencyNs() / Math.max(1, task.calls()));
         table.fetch("prio_class")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.STREAM)
                 .as(context -> Value.of(context.priorityClass()));
         table.fetch("prio_offset")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.STREAM)
                 .as(context -> Value.of(context.priorityOffsetMs()));
     }
 
-    private static void chance(FetchTable table) {
+    private static void random(FetchTable table) {
         table.fetch("rand")
                 .takes(optional("range", ArgumentType.INTEGER).within(0, 1L << 32))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
                             long range = Math.max(1, arguments.integer(0, 1L << 32));
@@ -148,10 +148,10 @@ final class InternalFetches {
     private static CompiledFetch variable(Arguments arguments) {
         VariableName name = arguments.variable(0);
         String fallback = arguments.textOrNull(1);
-        Value otherwise = fallback == null ? null : Value.of(fallback);
+        Value defaultValue = fallback == null ? null : Value.of(fallback);
         return context -> {
             Value value = context.variables().get(name);
-            return value == null ? otherwise : value;
+            return value == null ? defaultValue : value;
         };
     }
 
@@ -176,7 +176,7 @@ final class InternalFetches {
         return Value.of(new UUID(high, low).toString());
     }
 
-    private static boolean truth(String text) throws ArgumentException {
+    private static boolean parseBoolean(String text) throws ArgumentException {
         return switch (text) {
             case "true", "1" -> true;
             case "false", "0" -> false;
@@ -192,14 +192,14 @@ final class InternalFetches {
         }
     }
 
-    private static void task(FetchTable table, String name, ToLongFunction<TaskFacts> figure) {
+    private static void task(FetchTable table, String name, ToLongFunction<TaskFacts> metric) {
         table.fetch(name)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.STREAM)
                 .as(
                         context -> {
                             TaskFacts task = context.task();
-                            return Value.of(task == null ? 0 : figure.applyAsLong(task));
+                            return Value.of(task == null ? 0 : metric.applyAsLong(task));
                         });
     }
 }

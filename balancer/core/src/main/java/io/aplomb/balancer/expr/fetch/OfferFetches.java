@@ -40,7 +40,7 @@ final class OfferFetches {
 
     private static void whole(
             FetchTable table, String name, SampleType type, Function<ClientOffer, Value> read) {
-        table.fetch("ssl_fc_" + name).gives(type).reads(Requirement.CLIENT_SESSION).as(fetch(read));
+        table.fetch("ssl_fc_" + name).returns(type).reads(Requirement.CLIENT_SESSION).as(fetch(read));
     }
 
     private static void list(
@@ -51,7 +51,7 @@ final class OfferFetches {
             Function<Bytes, Value> form) {
         table.fetch("ssl_fc_" + name)
                 .takes(optional("filter_option", ArgumentType.INTEGER))
-                .gives(type)
+                .returns(type)
                 .reads(Requirement.CLIENT_SESSION)
                 .compiledBy(
                         arguments ->

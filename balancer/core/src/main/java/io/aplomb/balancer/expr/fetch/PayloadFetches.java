@@ -35,19 +35,19 @@ final class PayloadFetches {
         part(table, Direction.REQUEST, "req.payload");
         part(table, Direction.RESPONSE, "res.payload");
         part(table, Direction.CURRENT, "payload");
-        counted(table, Direction.REQUEST, "req.payload_lv");
-        counted(table, Direction.RESPONSE, "res.payload_lv");
-        counted(table, Direction.CURRENT, "payload_lv");
+        lengthPrefixed(table, Direction.REQUEST, "req.payload_lv");
+        lengthPrefixed(table, Direction.RESPONSE, "res.payload_lv");
+        lengthPrefixed(table, Direction.CURRENT, "payload_lv");
         tls(table);
         rdp(table);
         table.fetch("req.proto_http", "req_proto_http")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(Requirement.REQUEST_HEAD)
                 .as(context -> context.requestHead() == null ? null : Value.of(true));
         table.fetch("wait_end")
-                .gives(BOOL)
+                .returns(BOOL)
                 .as(
-                        new Moving(
+                        new IncrementalFetch(
                                 context -> context.inputIsFinal() ? Value.of(true) : null,
                                 _ -> true));
     }
@@ -55,10 +55,10 @@ final class PayloadFetches {
     private static void length(
             FetchTable table, Direction direction, String name, String... aliases) {
         table.fetch(name, aliases)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(direction.payload)
                 .as(
-                        new Moving(
+                        new IncrementalFetch(
                                 context -> buffered(direction, context),
                                 context ->
                                         direction.mayGrow(context)
@@ -75,7 +75,7 @@ final class PayloadFetches {
         Payload body = direction.body(context);
         return head == null
                 ? null
-                : Value.of((long) HtxSizes.counted(head) + (body == null ? 0 : body.length()));
+                : Value.of((long) HtxSizes.countedBytes(head) + (body == null ? 0 : body.length()));
     }
 
     private static void part(FetchTable table, Direction direction, String name) {
@@ -83,7 +83,7 @@ final class PayloadFetches {
                 .takes(
                         required("offset", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE),
                         required("length", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE))
-                .gives(BIN)
+                .returns(BIN)
                 .reads(direction.payload)
                 .compiledBy(
                         arguments -> {
@@ -91,7 +91,7 @@ final class PayloadFetches {
                             long length = arguments.integer(1);
                             CompiledFetch read =
                                     context -> slice(direction.payload(context), offset, length);
-                            return new Moving(
+                            return new IncrementalFetch(
                                     read,
                                     context ->
                                             direction.mayGrow(context)
@@ -100,19 +100,19 @@ final class PayloadFetches {
                         });
     }
 
-    private static void counted(FetchTable table, Direction direction, String name) {
+    private static void lengthPrefixed(FetchTable table, Direction direction, String name) {
         table.fetch(name)
                 .takes(
                         required("offset1", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE),
                         required("length", ArgumentType.INTEGER).within(1, 8),
                         optional("offset2", ArgumentType.TEXT))
-                .gives(BIN)
+                .returns(BIN)
                 .reads(direction.payload)
                 .compiledBy(
                         arguments -> {
-                            CountedPart part = CountedPart.of(arguments);
+                            LengthPrefixedBlock part = LengthPrefixedBlock.of(arguments);
                             CompiledFetch read = context -> part.read(direction.payload(context));
-                            return new Moving(
+                            return new IncrementalFetch(
                                     read,
                                     context ->
                                             direction.mayGrow(context)
@@ -121,16 +121,16 @@ final class PayloadFetches {
     }
 
     /** A length-prefixed block. */
-    private record CountedPart(int countOffset, int countLength, String blockOffset) {
+    private record LengthPrefixedBlock(int countOffset, int countLength, String blockOffset) {
 
-        static CountedPart of(Arguments arguments) throws ArgumentException {
+        static LengthPrefixedBlock of(Arguments arguments) throws ArgumentException {
             String offset = arguments.text(2, "");
             String digits =
                     offset.startsWith("+") || offset.startsWith("-") ? offset.substring(1) : offset;
             if (!digits.matches("\\d{0,9}") || (digits.isEmpty() && !offset.isEmpty())) {
                 throw new ArgumentException(2, "'" + offset + "' is not an offset");
             }
-            return new CountedPart((int) arguments.integer(0), (int) arguments.integer(1), offset);
+            return new LengthPrefixedBlock((int) arguments.integer(0), (int) arguments.integer(1), offset);
         }
 
         @Nullable Value read(@Nullable Payload payload) {
@@ -140,7 +140,7 @@ final class PayloadFetches {
             }
             long count = 0;
             for (int i = 0; i < countLength; i++) {
-                count = (count << 8) + payload.octet(countOffset + i);
+                count = (count << 8) + payload.byteAt(countOffset + i);
             }
             long start = afterCount;
             if (!blockOffset.isEmpty()) {
@@ -161,14 +161,14 @@ final class PayloadFetches {
 
     private static void tls(FetchTable table) {
         table.fetch("req.ssl_hello_type", "req_ssl_hello_type")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(hello(_ -> Value.of(1L)));
         table.fetch("req.ssl_ver", "req_ssl_ver")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(
-                        new Moving(
+                        new IncrementalFetch(
                                 PayloadFetches::version,
                                 context ->
                                         awaitsHello(context)
@@ -188,18 +188,18 @@ final class PayloadFetches {
                                                         ? null
                                                         : Value.of(hello.alpn().getFirst()))));
         table.fetch("req.ssl_ec_ext")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(hello(hello -> hello.hasCurves() ? Value.of(true) : null));
         table.fetch("req.ssl_st_ext")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(hello(hello -> Value.of(hello.ticket())));
         table.fetch("res.ssl_hello_type", "rep_ssl_hello_type")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.RESPONSE_PAYLOAD)
                 .as(
-                        new Moving(
+                        new IncrementalFetch(
                                 PayloadFetches::serverHello,
                                 context ->
                                         Direction.RESPONSE.mayGrow(context)
@@ -230,14 +230,14 @@ final class PayloadFetches {
         boolean hello =
                 payload != null
                         && payload.length() > RECORD_HEADER
-                        && payload.octet(0) == HANDSHAKE
-                        && payload.octet(1) >= 3
-                        && payload.octet(RECORD_HEADER) == SERVER_HELLO;
+                        && payload.byteAt(0) == HANDSHAKE
+                        && payload.byteAt(1) >= 3
+                        && payload.byteAt(RECORD_HEADER) == SERVER_HELLO;
         return hello ? Value.of(2L) : null;
     }
 
     private static CompiledFetch hello(Function<ClientHello, @Nullable Value> read) {
-        return new Moving(
+        return new IncrementalFetch(
                 context -> {
                     ClientHello hello = ClientHello.read(context.requestPayload());
                     return hello.outcome() == ClientHello.Outcome.COMPLETE
@@ -273,7 +273,7 @@ final class PayloadFetches {
                         });
         table.fetch("req.rdp_cookie_cnt", "rdp_cookie_cnt", "req_rdp_cookie_cnt")
                 .takes(optional("name", ArgumentType.TEXT))
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .compiledBy(
                         arguments -> {
@@ -288,7 +288,7 @@ final class PayloadFetches {
     }
 
     private static CompiledFetch rdpCookie(Function<RdpCookie, @Nullable Value> read) {
-        return new Moving(
+        return new IncrementalFetch(
                 context -> read.apply(RdpCookie.read(context.requestPayload())),
                 context ->
                         Direction.REQUEST.mayGrow(context)

@@ -43,7 +43,7 @@ final class ProxyFetches {
         ofServer(table, "srv_iweight", ServerFacts::initialWeight);
         table.fetch("srv_is_up")
                 .takes(required("server", ArgumentType.SERVER))
-                .gives(BOOL)
+                .returns(BOOL)
                 .compiledBy(
                         arguments -> {
                             Function<SampleContext, @Nullable ServerFacts> find = server(arguments);
@@ -60,14 +60,14 @@ final class ProxyFetches {
                 .reads(Requirement.CLIENT_CONNECTION)
                 .as(context -> Value.of(context.frontend().name()));
         table.fetch("fe_id")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.CLIENT_CONNECTION)
                 .as(context -> Value.of(context.frontend().id()));
         table.fetch("fe_defbe")
                 .reads(Requirement.CLIENT_CONNECTION)
                 .as(context -> Value.ofNullable(context.frontend().defaultBackendName()));
         table.fetch("fe_client_timeout")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.CLIENT_CONNECTION)
                 .as(context -> Value.of(context.frontend().clientTimeoutMs()));
         table.fetch("be_name").reads(Requirement.BACKEND).as(ProxyFetches::backendName);
@@ -77,7 +77,7 @@ final class ProxyFetches {
         ofApplication(table, "fcgi.docroot", ProxyFacts::documentRoot);
         ofApplication(table, "fcgi.index", ProxyFacts::indexScript);
         table.fetch("srv_name").reads(Requirement.SERVER).as(ProxyFetches::serverName);
-        table.fetch("srv_id").gives(SINT).reads(Requirement.SERVER).as(ProxyFetches::serverId);
+        table.fetch("srv_id").returns(SINT).reads(Requirement.SERVER).as(ProxyFetches::serverId);
     }
 
     private static void ofApplication(
@@ -92,14 +92,14 @@ final class ProxyFetches {
     }
 
     private static void ofCurrentBackend(
-            FetchTable table, ToLongFunction<ProxyFacts> figure, String name, String... aliases) {
+            FetchTable table, ToLongFunction<ProxyFacts> metric, String name, String... aliases) {
         table.fetch(name, aliases)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.BACKEND)
                 .as(
                         context -> {
                             ProxyFacts backend = currentBackend(context);
-                            return backend == null ? null : Value.of(figure.applyAsLong(backend));
+                            return backend == null ? null : Value.of(metric.applyAsLong(backend));
                         });
     }
 
@@ -132,10 +132,10 @@ final class ProxyFetches {
     }
 
     private static void ofBackend(
-            FetchTable table, String name, ToLongFunction<ProxyFacts> figure) {
+            FetchTable table, String name, ToLongFunction<ProxyFacts> metric) {
         table.fetch(name)
                 .takes(optional("backend", ArgumentType.BACKEND))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
                             String wanted = arguments.textOrNull(0);
@@ -144,15 +144,15 @@ final class ProxyFetches {
                                             wanted == null
                                                     ? ownBackend(context)
                                                     : context.proxies().backend(wanted),
-                                    figure);
+                                    metric);
                         });
     }
 
     private static void ofFrontend(
-            FetchTable table, String name, ToLongFunction<ProxyFacts> figure) {
+            FetchTable table, String name, ToLongFunction<ProxyFacts> metric) {
         table.fetch(name)
                 .takes(optional("frontend", ArgumentType.FRONTEND))
-                .gives(SINT)
+                .returns(SINT)
                 .compiledBy(
                         arguments -> {
                             String wanted = arguments.textOrNull(0);
@@ -161,23 +161,23 @@ final class ProxyFetches {
                                             wanted == null
                                                     ? context.frontend()
                                                     : context.proxies().frontend(wanted),
-                                    figure);
+                                    metric);
                         });
     }
 
     private static void ofServer(
-            FetchTable table, String name, ToLongFunction<ServerFacts> figure) {
+            FetchTable table, String name, ToLongFunction<ServerFacts> metric) {
         table.fetch(name)
                 .takes(required("server", ArgumentType.SERVER))
-                .gives(SINT)
-                .compiledBy(arguments -> number(server(arguments), figure));
+                .returns(SINT)
+                .compiledBy(arguments -> number(server(arguments), metric));
     }
 
     private static <T> CompiledFetch number(
-            Function<SampleContext, @Nullable T> find, ToLongFunction<T> figure) {
+            Function<SampleContext, @Nullable T> find, ToLongFunction<T> metric) {
         return context -> {
             T found = find.apply(context);
-            return found == null ? null : Value.of(figure.applyAsLong(found));
+            return found == null ? null : Value.of(metric.applyAsLong(found));
         };
     }
 

@@ -20,7 +20,7 @@ public final class ProxyFields {
     public static final int SSL_SIG_ALG = 0x24;
     public static final int SSL_KEY_ALG = 0x25;
 
-    private static final int MOST = 255;
+    private static final int MAX_TYPE = 255;
 
     private static final Map<String, Integer> NAMES =
             Map.ofEntries(
@@ -47,7 +47,7 @@ public final class ProxyFields {
         }
         try {
             int type = Integer.decode(text);
-            if (type >= 0 && type <= MOST) {
+            if (type >= 0 && type <= MAX_TYPE) {
                 return type;
             }
         } catch (NumberFormatException notANumber) {

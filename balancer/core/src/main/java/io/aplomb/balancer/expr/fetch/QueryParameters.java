@@ -12,7 +12,7 @@ final class QueryParameters {
         int start = 0;
         while (start <= text.length()) {
             int end = start;
-            while (end < text.length() && !ends(text.charAt(end), delimiter)) {
+            while (end < text.length() && !isSeparator(text.charAt(end), delimiter)) {
                 end++;
             }
             int equals = text.indexOf('=', start);
@@ -26,7 +26,7 @@ final class QueryParameters {
         return false;
     }
 
-    private static boolean ends(char c, char delimiter) {
+    private static boolean isSeparator(char c, char delimiter) {
         return c == '&' || c == ';' || c == delimiter;
     }
 }

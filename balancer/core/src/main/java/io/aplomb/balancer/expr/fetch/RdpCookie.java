@@ -1,7 +1,7 @@
 package io.aplomb.balancer.expr.fetch;
 
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +21,12 @@ record RdpCookie(boolean partial, @Nullable String name, @Nullable String text) 
         if (payload == null || payload.length() <= COOKIE_OFFSET) {
             return PARTIAL;
         }
-        boolean packet = payload.octet(0) == TPKT_VERSION;
-        if (!packet || payload.octet(1) != 0 || payload.octet(5) != CONNECTION_REQUEST) {
+        boolean packet = payload.byteAt(0) == TPKT_VERSION;
+        if (!packet || payload.byteAt(1) != 0 || payload.byteAt(5) != CONNECTION_REQUEST) {
             return NONE;
         }
         int length = Math.min(payload.length() - COOKIE_OFFSET, MAX_COOKIE);
-        return cookie(Octets.text(payload.slice(COOKIE_OFFSET, length)));
+        return cookie(ByteStrings.text(payload.slice(COOKIE_OFFSET, length)));
     }
 
     /** Returns the value if the name matches, ignoring case. An empty name matches any cookie. */

@@ -12,7 +12,7 @@ import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.Requirement;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.facts.RuleFacts;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.hash.KeyHash;
 import io.aplomb.base.net.IpAddress;
@@ -32,7 +32,7 @@ final class RequestFetches {
 
     static void register(FetchTable table) {
         table.fetch("method")
-                .gives(METH)
+                .returns(METH)
                 .reads(REQUEST_HEAD)
                 .as(ofRequest(head -> new Value.MethodValue(head.method())));
         table.fetch("path").reads(REQUEST_HEAD).as(ofRequest(head -> notEmpty(head.path())));
@@ -50,16 +50,16 @@ final class RequestFetches {
                 .reads(RESPONSE_HEAD)
                 .as(ofResponse(head -> Value.of(head.version())));
         table.fetch("status")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(RESPONSE_HEAD)
                 .as(ofResponse(head -> Value.of(head.status())));
         table.fetch("res.cache_hit")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(RESPONSE_HEAD)
                 .as(context -> Value.of(cacheName(context) != null));
         table.fetch("res.cache_name").reads(RESPONSE_HEAD).as(RequestFetches::cacheName);
         table.fetch("res.comp")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(RESPONSE_HEAD)
                 .as(
                         context -> {
@@ -76,7 +76,7 @@ final class RequestFetches {
                                     : Value.of(algorithm);
                         });
         table.fetch("http_first_req")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(Requirement.STREAM)
                 .as(context -> Value.of(context.firstRequest()));
         table.fetch("unique-id").as(context -> Value.ofNullable(context.uniqueId()));
@@ -88,26 +88,26 @@ final class RequestFetches {
         table.fetch("base").reads(REQUEST_HEAD).as(ofRequest(head -> notEmpty(base(head))));
         table.fetch("baseq").reads(REQUEST_HEAD).as(ofRequest(head -> notEmpty(wholeUrl(head))));
         table.fetch("base32")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(REQUEST_HEAD)
                 .as(ofRequest(head -> Value.of(hash(base(head)))));
         table.fetch("url32")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(REQUEST_HEAD)
                 .as(ofRequest(head -> Value.of(hash(wholeUrl(head)))));
         table.fetch("base32+src")
-                .gives(BIN)
+                .returns(BIN)
                 .reads(REQUEST_HEAD)
                 .as(withSource(RequestFetches::base));
         table.fetch("url32+src")
-                .gives(BIN)
+                .returns(BIN)
                 .reads(REQUEST_HEAD)
                 .as(withSource(RequestFetches::wholeUrl));
     }
 
     private static void urlAddress(FetchTable table) {
         table.fetch("url_ip")
-                .gives(ADDR)
+                .returns(ADDR)
                 .reads(REQUEST_HEAD)
                 .as(
                         ofRequest(
@@ -116,7 +116,7 @@ final class RequestFetches {
                                     return address == null ? null : Value.of(address);
                                 }));
         table.fetch("url_port")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(REQUEST_HEAD)
                 .as(
                         ofRequest(
@@ -154,7 +154,7 @@ final class RequestFetches {
     }
 
     private static long hash(String text) {
-        return KeyHash.SDBM.avalancheHash(Octets.of(text));
+        return KeyHash.SDBM.avalancheHash(ByteStrings.of(text));
     }
 
     private static CompiledFetch withSource(Function<HttpHead, String> text) {
@@ -166,12 +166,12 @@ final class RequestFetches {
             }
             byte[] address = source.toBytes();
             long hash = hash(text.apply(head));
-            byte[] octets = new byte[4 + address.length];
+            byte[] bytes = new byte[4 + address.length];
             for (int i = 0; i < 4; i++) {
-                octets[i] = (byte) (hash >>> (24 - 8 * i));
+                bytes[i] = (byte) (hash >>> (24 - 8 * i));
             }
-            System.arraycopy(address, 0, octets, 4, address.length);
-            return Value.of(octets);
+            System.arraycopy(address, 0, bytes, 4, address.length);
+            return Value.of(bytes);
         };
     }
 

@@ -25,28 +25,28 @@ final class RuleFetches {
                 "cur_tunnel_timeout",
                 RuleFacts::tunnelTimeoutMs,
                 ProxyFacts::tunnelTimeoutMs);
-        table.fetch("last_rule_file").as(lastRule(place -> Value.of(place.file())));
+        table.fetch("last_rule_file").as(lastRule(position -> Value.of(position.file())));
         table.fetch("last_rule_line")
-                .gives(SampleType.SINT)
-                .as(lastRule(place -> Value.of(place.line())));
+                .returns(SampleType.SINT)
+                .as(lastRule(position -> Value.of(position.line())));
         table.fetch("internal.strm.is_htx")
-                .gives(SampleType.BOOL)
+                .returns(SampleType.BOOL)
                 .as(context -> Value.of(context.clientConnection().httpMajorVersion() > 0));
     }
 
     private static void timeout(
             FetchTable table,
             String name,
-            ToLongFunction<RuleFacts> ruled,
+            ToLongFunction<RuleFacts> override,
             ToLongFunction<ProxyFacts> configured) {
         table.fetch(name)
-                .gives(SampleType.SINT)
+                .returns(SampleType.SINT)
                 .reads(Requirement.BACKEND)
                 .as(
                         context -> {
                             RuleFacts rules = context.ruleState();
-                            if (rules != null && ruled.applyAsLong(rules) >= 0) {
-                                return Value.of(ruled.applyAsLong(rules));
+                            if (rules != null && override.applyAsLong(rules) >= 0) {
+                                return Value.of(override.applyAsLong(rules));
                             }
                             ProxyFacts backend = context.backend();
                             return backend == null
@@ -58,8 +58,8 @@ final class RuleFetches {
     private static CompiledFetch lastRule(Function<SourcePosition, Value> part) {
         return context -> {
             RuleFacts rules = context.ruleState();
-            SourcePosition place = rules == null ? null : rules.lastRule();
-            return place == null ? null : part.apply(place);
+            SourcePosition position = rules == null ? null : rules.lastRule();
+            return position == null ? null : part.apply(position);
         };
     }
 }

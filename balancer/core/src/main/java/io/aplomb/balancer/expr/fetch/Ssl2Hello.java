@@ -16,7 +16,7 @@ final class Ssl2Hello {
 
     /** Returns the offered version with the major number in the high byte, or -1 without a complete hello. */
     static int version(@Nullable Payload payload) {
-        return payload != null && size(payload) > 0 && !isPartial(payload) ? word(payload, 3) : -1;
+        return payload != null && size(payload) > 0 && !isPartial(payload) ? uint16(payload, 3) : -1;
     }
 
     /** Returns whether more input may complete a hello. */
@@ -26,18 +26,18 @@ final class Ssl2Hello {
 
     /** Returns the minimum size of the hello in bytes, or 0 if the data is not one. */
     private static int size(Payload payload) {
-        if (payload.length() > 0 && payload.octet(0) << 8 < MARK) {
+        if (payload.length() > 0 && payload.byteAt(0) << 8 < MARK) {
             return 0;
         }
         if (payload.length() < HEAD_BYTES) {
             return HEAD_BYTES;
         }
-        int size = LENGTH_BYTES + word(payload, 0) - MARK;
-        int parts = word(payload, 5) + word(payload, 7) + word(payload, 9);
-        return payload.octet(2) == CLIENT_HELLO && size == HEAD_BYTES + parts ? size : 0;
+        int size = LENGTH_BYTES + uint16(payload, 0) - MARK;
+        int parts = uint16(payload, 5) + uint16(payload, 7) + uint16(payload, 9);
+        return payload.byteAt(2) == CLIENT_HELLO && size == HEAD_BYTES + parts ? size : 0;
     }
 
-    private static int word(Payload payload, int at) {
-        return payload.octet(at) << 8 | payload.octet(at + 1);
+    private static int uint16(Payload payload, int at) {
+        return payload.byteAt(at) << 8 | payload.byteAt(at + 1);
     }
 }

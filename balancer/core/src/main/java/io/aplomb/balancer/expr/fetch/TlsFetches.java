@@ -45,11 +45,11 @@ final class TlsFetches {
         define(table, front, "has_sni", BOOL, tls -> Value.of(tls.serverName() != null));
         define(table, front, "sni", STR, tls -> Value.ofNullable(tls.serverName()));
         table.fetch("ssl_c_used")
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(Requirement.CLIENT_SESSION)
                 .as(front.fetch(tls -> Value.of(tls.peerCertificate() != null)));
         table.fetch("ssl_c_verify")
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.CLIENT_SESSION)
                 .as(front.fetch(tls -> tls.handshakeDone() ? Value.of(tls.verifyResult()) : null));
         number(table, "ssl_c_err", TlsFacts::leafError);
@@ -57,11 +57,11 @@ final class TlsFetches {
         number(table, "ssl_c_ca_err_depth", TlsFacts::caErrorDepth);
         // OpenSSL counts a server's own certificate as part of its chain, but not a client's.
         table.fetch("ssl_c_chain_der")
-                .gives(BIN)
+                .returns(BIN)
                 .reads(front.requirement)
                 .as(front.fetch(tls -> chain(tls, 1)));
         table.fetch("ssl_s_chain_der")
-                .gives(BIN)
+                .returns(BIN)
                 .reads(Side.SERVER.requirement)
                 .as(Side.SERVER.fetch(tls -> chain(tls, 0)));
         for (String label : SECRETS) {
@@ -105,7 +105,7 @@ final class TlsFetches {
 
     private static void common(FetchTable table, Side side) {
         table.fetch(side.prefix)
-                .gives(BOOL)
+                .returns(BOOL)
                 .reads(side.requirement)
                 .as(
                         context -> {
@@ -119,11 +119,11 @@ final class TlsFetches {
         define(table, side, "cipher", STR, tls -> Value.of(tls.cipher()));
         define(table, side, "protocol", STR, tls -> Value.of(tls.protocol()));
         define(table, side, "is_resumed", BOOL, tls -> Value.of(tls.resumed()));
-        define(table, side, "session_id", BIN, tls -> octets(tls.sessionId()));
-        define(table, side, "session_key", BIN, tls -> octets(tls.masterSecret()));
-        define(table, side, "client_random", BIN, tls -> octets(tls.clientRandom()));
-        define(table, side, "server_random", BIN, tls -> octets(tls.serverRandom()));
-        define(table, side, "unique_id", BIN, tls -> octets(tls.channelBinding()));
+        define(table, side, "session_id", BIN, tls -> binary(tls.sessionId()));
+        define(table, side, "session_key", BIN, tls -> binary(tls.masterSecret()));
+        define(table, side, "client_random", BIN, tls -> binary(tls.clientRandom()));
+        define(table, side, "server_random", BIN, tls -> binary(tls.serverRandom()));
+        define(table, side, "unique_id", BIN, tls -> binary(tls.channelBinding()));
         define(table, side, "err", SINT, tls -> Value.of(tls.error()));
         define(table, side, "err_str", STR, tls -> Value.ofNullable(tls.errorText()));
         define(table, side, "curve", STR, tls -> Value.ofNullable(tls.curve()));
@@ -136,24 +136,24 @@ final class TlsFetches {
             SampleType type,
             Function<TlsFacts, @Nullable Value> read) {
         table.fetch(side.prefix + "_" + name)
-                .gives(type)
+                .returns(type)
                 .reads(side.requirement)
                 .as(side.fetch(read));
     }
 
-    private static void number(FetchTable table, String name, Function<TlsFacts, Integer> figure) {
+    private static void number(FetchTable table, String name, Function<TlsFacts, Integer> getter) {
         table.fetch(name)
-                .gives(SINT)
+                .returns(SINT)
                 .reads(Requirement.CLIENT_SESSION)
-                .as(Side.CLIENT.fetch(tls -> Value.of((long) figure.apply(tls))));
+                .as(Side.CLIENT.fetch(tls -> Value.of((long) getter.apply(tls))));
     }
 
     private static @Nullable Value positive(int bits) {
         return bits <= 0 ? null : Value.of(bits);
     }
 
-    private static @Nullable Value octets(byte @Nullable [] octets) {
-        return octets == null ? null : Value.of(octets);
+    private static @Nullable Value binary(byte @Nullable [] bytes) {
+        return bytes == null ? null : Value.of(bytes);
     }
 
     private static @Nullable Value chain(TlsFacts tls, int from) {

@@ -9,7 +9,7 @@ import io.aplomb.balancer.expr.CompiledFetch;
 import io.aplomb.balancer.expr.Requirement;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.http.HttpHead;
 import java.util.Objects;
@@ -41,7 +41,7 @@ final class UrlFetches {
             FetchTable table, boolean number, String name, String... aliases) {
         table.fetch(name, aliases)
                 .takes(optional("name", ArgumentType.TEXT), optional("delim", ArgumentType.TEXT))
-                .gives(number ? SINT : STR)
+                .returns(number ? SINT : STR)
                 .reads(Requirement.REQUEST_HEAD)
                 .compiledBy(
                         arguments -> {
@@ -66,7 +66,7 @@ final class UrlFetches {
         Payload body = context.requestBody();
         return body == null
                 ? null
-                : Octets.text(body.slice(0, Math.min(body.length(), MAX_FORM_BYTES)));
+                : ByteStrings.text(body.slice(0, Math.min(body.length(), MAX_FORM_BYTES)));
     }
 
     /** Fetch of a parameter's first value. An ACL tests every value. */

@@ -32,7 +32,7 @@ record CompiledLogFormat(List<LogNode> nodes, LogUse use, String source) impleme
                         new LogVariableWriter(context, flags, out).write(variable);
                 case LogNode.Sample sample -> sample.render(context, use, out);
             }
-            afterSpace &= out.length() == before && mayVanish(node);
+            afterSpace &= out.length() == before && mayBeOmitted(node);
         }
     }
 
@@ -41,14 +41,14 @@ record CompiledLogFormat(List<LogNode> nodes, LogUse use, String source) impleme
         for (LogNode node : nodes) {
             if (node instanceof LogNode.Sample
                     || (node instanceof LogNode.Variable(LogVariable variable, LogFlags _)
-                            && isLate(variable))) {
+                            && needsStreamEnd(variable))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isLate(LogVariable variable) {
+    private static boolean needsStreamEnd(LogVariable variable) {
         return switch (variable) {
             case BYTES_TO_CLIENT,
                     BYTES_FROM_CLIENT,
@@ -77,7 +77,7 @@ record CompiledLogFormat(List<LogNode> nodes, LogUse use, String source) impleme
         };
     }
 
-    private static boolean mayVanish(LogNode node) {
+    private static boolean mayBeOmitted(LogNode node) {
         return node instanceof LogNode.Variable(LogVariable variable, LogFlags _)
                 ? switch (variable) {
                     case REQUEST_HEADERS,

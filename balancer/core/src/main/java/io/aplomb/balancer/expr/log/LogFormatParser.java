@@ -45,7 +45,7 @@ public final class LogFormatParser {
         }
 
         @Nullable LogFormat format() {
-            boolean good = true;
+            boolean valid = true;
             while (at < text.length()) {
                 char c = text.charAt(at);
                 if (c == ' ' && (use == LogUse.LOG || use == LogUse.IDENTIFIER)) {
@@ -57,11 +57,11 @@ public final class LogFormatParser {
                     verbatim.append('%');
                     at += 2;
                 } else {
-                    good &= item();
+                    valid &= item();
                 }
             }
             endText();
-            return good ? new CompiledLogFormat(nodes, use, text) : null;
+            return valid ? new CompiledLogFormat(nodes, use, text) : null;
         }
 
         private void separator() {
@@ -97,13 +97,13 @@ public final class LogFormatParser {
         private @Nullable LogFlags flags() {
             int end = text.indexOf('}', at);
             if (end < 0) {
-                refuse(at, 1, "missing closing '}' in log-format");
+                abort(at, 1, "missing closing '}' in log-format");
                 return null;
             }
             LogFlags flags = defaults;
             for (String flag : text.substring(at + 1, end).split("[, ]")) {
                 if (!flag.matches("([+-]?[QXEM])?")) {
-                    refuse(
+                    abort(
                             at,
                             end - at + 1,
                             "unknown log-format flag '%s': expected Q, X, E or M"
@@ -123,11 +123,11 @@ public final class LogFormatParser {
             int start = at + 1;
             int end = closingBracket(start);
             if (end < 0) {
-                refuse(at, 1, "missing closing ']' in log-format");
+                abort(at, 1, "missing closing ']' in log-format");
                 return false;
             }
             String source = text.substring(start, end);
-            SampleExpression expression = samples.read(source.strip(), moved(start), out);
+            SampleExpression expression = samples.read(source.strip(), shifted(start), out);
             at = end + 1;
             if (expression == null) {
                 return false;
@@ -159,13 +159,13 @@ public final class LogFormatParser {
 
         private boolean variable(int start, LogFlags flags) {
             int from = at;
-            while (at < text.length() && isWordChar(text.charAt(at))) {
+            while (at < text.length() && isNameChar(text.charAt(at))) {
                 at++;
             }
-            String word = text.substring(from, at);
-            LogVariable variable = LogVariable.of(word);
+            String name = text.substring(from, at);
+            LogVariable variable = LogVariable.of(name);
             if (variable == null) {
-                unknown(start, word);
+                unknown(start, name);
                 at = Math.max(at, start + 1);
                 return false;
             }
@@ -177,30 +177,30 @@ public final class LogFormatParser {
             return true;
         }
 
-        private void unknown(int start, String word) {
+        private void unknown(int start, String name) {
             String message =
                     ("no such format variable '%s'. If you wanted to emit the '%%' character"
                                     + " verbatim, you need to use '%%%%'")
-                            .formatted(word);
+                            .formatted(name);
             List<String> known =
-                    Arrays.stream(LogVariable.values()).map(LogVariable::word).toList();
-            Suggestions.nearest(word, known)
+                    Arrays.stream(LogVariable.values()).map(LogVariable::keyword).toList();
+            Suggestions.nearest(name, known)
                     .ifPresentOrElse(
-                            near ->
+                            suggestion ->
                                     out.error(
-                                            moved(start),
-                                            word.length() + 1,
+                                            shifted(start),
+                                            name.length() + 1,
                                             message,
-                                            "did you mean '%" + near + "'?"),
-                            () -> out.error(moved(start), word.length() + 1, message));
+                                            "did you mean '%" + suggestion + "'?"),
+                            () -> out.error(shifted(start), name.length() + 1, message));
         }
 
-        private void refuse(int offset, int width, String message) {
-            out.error(moved(offset), width, message);
+        private void abort(int offset, int width, String message) {
+            out.error(shifted(offset), width, message);
             at = text.length();
         }
 
-        private SourcePosition moved(int offset) {
+        private SourcePosition shifted(int offset) {
             return position.column() == 0
                     ? position
                     : new SourcePosition(
@@ -208,7 +208,7 @@ public final class LogFormatParser {
         }
     }
 
-    private static boolean isWordChar(char c) {
+    private static boolean isNameChar(char c) {
         return c < 128 && Character.isLetterOrDigit(c);
     }
 }

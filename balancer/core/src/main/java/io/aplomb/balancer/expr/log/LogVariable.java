@@ -74,25 +74,25 @@ public enum LogVariable {
     TERMINATION_STATE("ts"),
     TERMINATION_STATE_COOKIE("tsc");
 
-    private static final Map<String, LogVariable> BY_WORD =
+    private static final Map<String, LogVariable> BY_KEYWORD =
             Arrays.stream(values())
-                    .collect(Collectors.toUnmodifiableMap(LogVariable::word, Function.identity()));
+                    .collect(Collectors.toUnmodifiableMap(LogVariable::keyword, Function.identity()));
 
-    private final String word;
+    private final String keyword;
     private final boolean http;
 
-    LogVariable(String word) {
-        this(word, false);
+    LogVariable(String keyword) {
+        this(keyword, false);
     }
 
-    LogVariable(String word, boolean http) {
-        this.word = word;
+    LogVariable(String keyword, boolean http) {
+        this.keyword = keyword;
         this.http = http;
     }
 
     /** Returns the name that follows the percent sign. */
-    public String word() {
-        return word;
+    public String keyword() {
+        return keyword;
     }
 
     /** Returns whether the variable is meaningful only in HTTP mode. */
@@ -101,7 +101,7 @@ public enum LogVariable {
     }
 
     /** Returns the variable with this name, or null. */
-    static @Nullable LogVariable of(String word) {
-        return BY_WORD.get(word);
+    static @Nullable LogVariable of(String keyword) {
+        return BY_KEYWORD.get(keyword);
     }
 }

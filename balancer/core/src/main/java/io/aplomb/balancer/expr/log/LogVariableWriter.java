@@ -22,7 +22,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
     void write(LogVariable variable) {
         LogFacts log = context.logFacts();
         if (log == null) {
-            writeChecked(variable);
+            writeHealthCheck(variable);
         }
         if (!writeConnection(variable) && log != null && !writeName(variable, log)) {
             boolean _ =
@@ -33,7 +33,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
     }
 
     /** Writes the backend or server name in a health check, which has no other log data. */
-    private void writeChecked(LogVariable variable) {
+    private void writeHealthCheck(LogVariable variable) {
         ProxyFacts backend = context.backend();
         ServerFacts server = context.server();
         if (variable == LogVariable.BACKEND_NAME && backend != null) {
@@ -282,7 +282,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         if (connection != null) {
             return connection.destination();
         }
-        ServerFacts server = dialledServer();
+        ServerFacts server = contactedServer();
         return server == null ? null : server.address();
     }
 
@@ -291,12 +291,12 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         if (connection != null) {
             return connection.destinationPort();
         }
-        ServerFacts server = dialledServer();
+        ServerFacts server = contactedServer();
         return server == null ? 0 : server.port();
     }
 
     /** Returns the selected server, or null if the stream never left the queue or was served locally. */
-    private @Nullable ServerFacts dialledServer() {
+    private @Nullable ServerFacts contactedServer() {
         LogFacts log = context.logFacts();
         return log != null && (log.queueMs() < 0 || log.terminationState().startsWith("L"))
                 ? null

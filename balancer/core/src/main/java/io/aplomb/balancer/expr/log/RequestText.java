@@ -8,11 +8,11 @@ record RequestText(@Nullable String method, @Nullable String uri, @Nullable Stri
 
     static RequestText of(SampleContext context) {
         String line = context.captures().requestLine();
-        String[] words = line == null ? new String[0] : line.split(" ", 3);
-        if (words.length < 2) {
+        String[] parts = line == null ? new String[0] : line.split(" ", 3);
+        if (parts.length < 2) {
             return new RequestText(null, null, null);
         }
-        return new RequestText(words[0], words[1], words.length > 2 ? words[2] : "HTTP/0.9");
+        return new RequestText(parts[0], parts[1], parts.length > 2 ? parts[2] : "HTTP/0.9");
     }
 
     @Nullable String uriWithoutQuery() {

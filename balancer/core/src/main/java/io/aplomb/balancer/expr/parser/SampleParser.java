@@ -51,8 +51,8 @@ public final class SampleParser {
     }
 
     /** Returns whether the token starts with a converter, and so can continue the preceding expression. */
-    public static boolean beginsWithConverter(String word) {
-        return Converters.find(word.split("[(,]", 2)[0]) != null;
+    public static boolean beginsWithConverter(String token) {
+        return Converters.find(token.split("[(,]", 2)[0]) != null;
     }
 
     /** Returns the pattern sets and maps used by the expressions compiled so far. */
@@ -68,22 +68,22 @@ public final class SampleParser {
         }
         try {
             return new Compilation(text, position, out).compile(ExpressionText.split(text));
-        } catch (SyntaxException wrong) {
-            String message = wrong.getMessage() == null ? "syntax error" : wrong.getMessage();
-            out.error(moved(position, wrong.offset), 1, message);
+        } catch (SyntaxException e) {
+            String message = e.getMessage() == null ? "syntax error" : e.getMessage();
+            out.error(shifted(position, e.offset), 1, message);
             return null;
         }
     }
 
-    private static SourcePosition moved(SourcePosition position, int offset) {
+    private static SourcePosition shifted(SourcePosition position, int offset) {
         return position.column() == 0
                 ? position
                 : new SourcePosition(position.file(), position.line(), position.column() + offset);
     }
 
     /** Aborts compilation after an error has been reported. */
-    private static final class Refused extends Exception {
-        Refused() {
+    private static final class CompilationAborted extends Exception {
+        CompilationAborted() {
             super(null, null, false, false);
         }
     }
@@ -118,12 +118,12 @@ public final class SampleParser {
                     type = step.signature().outputFor(type);
                 }
                 return new SampleExpression(text, fetch.signature(), compiled, steps, references);
-            } catch (Refused _) {
+            } catch (CompilationAborted _) {
                 return null;
             }
         }
 
-        private SampleFetch fetch(Part part) throws Refused {
+        private SampleFetch fetch(Part part) throws CompilationAborted {
             SampleFetch fetch = Fetches.find(part.name());
             if (fetch != null) {
                 return fetch;
@@ -132,12 +132,12 @@ public final class SampleParser {
             throw unknown(part, FETCH, Fetches.names());
         }
 
-        private Step step(Part part, SampleType type) throws Refused {
+        private Step step(Part part, SampleType type) throws CompilationAborted {
             Converter converter = Converters.find(part.name());
             if (converter == null) {
-                String reason = Converters.whyUnavailable(part.name());
+                String reason = Converters.unavailableReason(part.name());
                 if (reason != null) {
-                    throw refuse(
+                    throw reject(
                             part, "converter '" + part.name() + "' is not available: " + reason);
                 }
                 throw unknown(part, "converter", Converters.names());
@@ -145,12 +145,12 @@ public final class SampleParser {
             Signature signature = converter.signature();
             if (!type.castsTo(signature.input())) {
                 out.error(
-                        moved(position, part.offset()),
+                        shifted(position, part.offset()),
                         part.name().length(),
                         "converter '" + part.name() + "' cannot be applied",
                         "it takes %s and is given %s"
                                 .formatted(signature.input().label(), type.label()));
-                throw new Refused();
+                throw new CompilationAborted();
             }
             return new Step(
                     signature,
@@ -158,31 +158,31 @@ public final class SampleParser {
         }
 
         private <T> T compiled(Part part, String kind, Signature signature, Binder<T> binder)
-                throws Refused {
+                throws CompilationAborted {
             Arguments arguments = arguments(part, kind, signature);
             try {
                 return binder.bind(arguments);
-            } catch (ArgumentException wrong) {
-                int index = wrong.index();
+            } catch (ArgumentException e) {
+                int index = e.index();
                 List<RawArgument> raw = part.arguments();
                 int offset =
                         raw != null && index < raw.size() ? raw.get(index).offset() : part.offset();
                 out.error(
-                        moved(position, offset),
+                        shifted(position, offset),
                         1,
                         "invalid args in %s '%s' : %s"
-                                .formatted(kind, part.name(), wrong.getMessage()));
-                throw new Refused();
+                                .formatted(kind, part.name(), e.getMessage()));
+                throw new CompilationAborted();
             }
         }
 
-        private Arguments arguments(Part part, String kind, Signature signature) throws Refused {
-            List<RawArgument> raw = given(part);
+        private Arguments arguments(Part part, String kind, Signature signature) throws CompilationAborted {
+            List<RawArgument> raw = writtenArguments(part);
             List<Parameter> parameters = signature.parameters();
             int required = signature.requiredCount();
             if (raw.size() > parameters.size()) {
                 int offset = raw.get(parameters.size()).offset() - (parameters.isEmpty() ? 0 : 1);
-                throw wrong(
+                throw invalidArgument(
                         part,
                         kind,
                         Math.max(1, parameters.size()),
@@ -197,7 +197,7 @@ public final class SampleParser {
                                         .formatted(label)
                                 : "missing arguments (got %d/%d), type '%s' expected"
                                         .formatted(raw.size(), required, label);
-                throw wrong(part, kind, raw.size() + 1, part.offset(), problem);
+                throw invalidArgument(part, kind, raw.size() + 1, part.offset(), problem);
             }
             List<@Nullable Object> values = new ArrayList<>();
             for (int i = 0; i < raw.size(); i++) {
@@ -207,17 +207,17 @@ public final class SampleParser {
         }
 
         /** Reports an invalid argument with HAProxy's message, which differs between fetches and converters. */
-        private Refused wrong(Part part, String kind, int number, int offset, String problem) {
+        private CompilationAborted invalidArgument(Part part, String kind, int number, int offset, String problem) {
             String start =
                     kind.equals(FETCH)
                             ? "%s '%s'".formatted(kind, part.name())
                             : "invalid arg %d in %s '%s'".formatted(number, kind, part.name());
-            out.error(moved(position, offset), 1, start + " : " + problem);
-            return new Refused();
+            out.error(shifted(position, offset), 1, start + " : " + problem);
+            return new CompilationAborted();
         }
 
         /** Returns the arguments as written. The single empty argument of {@code name()} counts as none, except for {@code str()}. */
-        private List<RawArgument> given(Part part) {
+        private List<RawArgument> writtenArguments(Part part) {
             List<RawArgument> raw = part.arguments();
             if (raw == null) {
                 return List.of();
@@ -232,70 +232,70 @@ public final class SampleParser {
 
         private @Nullable Object value(
                 RawArgument raw, int index, Parameter parameter, String kind, Part part)
-                throws Refused {
-            String given = raw.text();
-            if (given.isEmpty() && !parameter.required() && parameter.type() != ArgumentType.TEXT) {
+                throws CompilationAborted {
+            String argument = raw.text();
+            if (argument.isEmpty() && !parameter.required() && parameter.type() != ArgumentType.TEXT) {
                 return null;
             }
-            Object value = ArgumentReader.read(given, parameter.type());
+            Object value = ArgumentReader.read(argument, parameter.type());
             if (value == null && parameter.type() == ArgumentType.VARIABLE) {
                 out.error(
-                        moved(position, raw.offset()),
-                        Math.max(1, given.length()),
+                        shifted(position, raw.offset()),
+                        Math.max(1, argument.length()),
                         ("invalid args in %s '%s' : invalid variable name '%s'. A variable name"
                                         + " must be start by its scope. The scope can be 'proc', 'sess',"
                                         + " 'txn', 'req', 'res' or 'check'")
-                                .formatted(kind, part.name(), given));
-                throw new Refused();
+                                .formatted(kind, part.name(), argument));
+                throw new CompilationAborted();
             }
-            String problem = problem(given, value, index, parameter);
+            String problem = problem(argument, value, index, parameter);
             if (problem != null) {
-                throw wrong(part, kind, index + 1, raw.offset(), problem);
+                throw invalidArgument(part, kind, index + 1, raw.offset(), problem);
             }
-            if (parameter.type().isReference() && !given.isEmpty()) {
-                references.add(new Reference(parameter.type(), given));
+            if (parameter.type().isReference() && !argument.isEmpty()) {
+                references.add(new Reference(parameter.type(), argument));
             }
             return value;
         }
 
         private static @Nullable String problem(
-                String given, @Nullable Object value, int index, Parameter parameter) {
+                String argument, @Nullable Object value, int index, Parameter parameter) {
             String label = parameter.type().label();
-            if (value == null && given.isEmpty()) {
+            if (value == null && argument.isEmpty()) {
                 return "expected type '%s' at position %d, but got nothing"
                         .formatted(label, index + 1);
             }
             if (value == null) {
                 return "failed to parse '%s' as type '%s' at position %d"
-                        .formatted(given, label, index + 1);
+                        .formatted(argument, label, index + 1);
             }
             boolean outside =
                     value instanceof Long number
-                            && (number < parameter.least() || number > parameter.most());
+                            && (number < parameter.min() || number > parameter.max());
             return outside
                     ? "'%s' is not within %d and %d"
-                            .formatted(given, parameter.least(), parameter.most())
+                            .formatted(argument, parameter.min(), parameter.max())
                     : null;
         }
 
-        private Refused unknown(Part part, String kind, Collection<String> known) {
-            SourcePosition where = moved(position, part.offset());
+        private CompilationAborted unknown(Part part, String kind, Collection<String> known) {
+            SourcePosition where = shifted(position, part.offset());
             String message = "unknown " + kind + " '" + part.name() + "'";
             Suggestions.nearest(part.name(), known)
                     .ifPresentOrElse(
-                            near ->
+                            suggestion ->
                                     out.error(
                                             where,
                                             part.name().length(),
                                             message,
-                                            "did you mean '" + near + "'?"),
+                                            "did you mean '" + suggestion + "'?"),
                             () -> out.error(where, part.name().length(), message));
-            return new Refused();
+            return new CompilationAborted();
         }
 
-        private Refused refuse(Part part, String message) {
-            out.error(moved(position, part.offset()), part.name().length(), message);
-            return new Refused();
+        private CompilationAborted reject(Part part, String message) {
+            out.error(shifted(position, part.offset()), part.name().length(), message);
+            return new CompilationAborted();
         }
     }
 

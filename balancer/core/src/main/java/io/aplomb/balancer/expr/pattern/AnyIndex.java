@@ -15,9 +15,9 @@ final class AnyIndex<T> implements PatternIndex<T> {
     }
 
     @Override
-    public void add(String pattern, T meaning) {
+    public void add(String pattern, T payload) {
         if (first == null) {
-            first = meaning;
+            first = payload;
         }
     }
 

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 /** Index of binary patterns written in hexadecimal (manual section 7.1.5). */
 final class BinaryIndex<T> implements PatternIndex<T> {
 
-    private final Map<Value, T> byOctets = new ConcurrentHashMap<>();
+    private final Map<Value, T> byBytes = new ConcurrentHashMap<>();
 
     @Override
-    public void add(String pattern, T meaning) throws BadPatternException {
+    public void add(String pattern, T payload) throws BadPatternException {
         try {
-            byOctets.putIfAbsent(Value.of(HexFormat.of().parseHex(pattern)), meaning);
+            byBytes.putIfAbsent(Value.of(HexFormat.of().parseHex(pattern)), payload);
         } catch (IllegalArgumentException notHex) {
             throw new BadPatternException("an even number of hex digit is expected");
         }
@@ -22,7 +22,7 @@ final class BinaryIndex<T> implements PatternIndex<T> {
 
     @Override
     public @Nullable T find(Value value) {
-        return byOctets.get(value);
+        return byBytes.get(value);
     }
 
     @Override

@@ -9,40 +9,40 @@ import org.jspecify.annotations.Nullable;
 final class GrowingList<E> {
 
     /** Immutable view of the first {@code size} items. */
-    record Shown<E>(@Nullable Object[] items, int size) {
+    record Snapshot<E>(@Nullable Object[] items, int size) {
         @SuppressWarnings("unchecked") // only add() fills the array
         E get(int index) {
             return (E) Check.present(items[index], "an item");
         }
     }
 
-    private volatile Shown<E> shown = new Shown<>(new Object[0], 0);
+    private volatile Snapshot<E> snapshot = new Snapshot<>(new Object[0], 0);
 
     /** Returns the current snapshot without allocating. */
-    Shown<E> shown() {
-        return shown;
+    Snapshot<E> snapshot() {
+        return snapshot;
     }
 
     void add(E element) {
-        Shown<E> now = shown;
+        Snapshot<E> current = snapshot;
         @Nullable Object[] items =
-                now.size < now.items.length
-                        ? now.items
-                        : Arrays.copyOf(now.items, Math.max(4, 2 * now.size));
-        items[now.size] = element;
-        shown = new Shown<>(items, now.size + 1);
+                current.size < current.items.length
+                        ? current.items
+                        : Arrays.copyOf(current.items, Math.max(4, 2 * current.size));
+        items[current.size] = element;
+        snapshot = new Snapshot<>(items, current.size + 1);
     }
 
     void removeIf(Predicate<? super E> test) {
-        Shown<E> now = shown;
-        @Nullable Object[] kept = new Object[now.size];
+        Snapshot<E> current = snapshot;
+        @Nullable Object[] kept = new Object[current.size];
         int size = 0;
-        for (int i = 0; i < now.size; i++) {
-            E element = now.get(i);
+        for (int i = 0; i < current.size; i++) {
+            E element = current.get(i);
             if (!test.test(element)) {
                 kept[size++] = element;
             }
         }
-        shown = new Shown<>(kept, size);
+        snapshot = new Snapshot<>(kept, size);
     }
 }

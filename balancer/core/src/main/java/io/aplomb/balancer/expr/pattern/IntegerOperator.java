@@ -12,9 +12,9 @@ public enum IntegerOperator {
     LT;
 
     /** Returns the operator for a keyword, or null. */
-    public static @Nullable IntegerOperator of(String word) {
+    public static @Nullable IntegerOperator of(String keyword) {
         for (IntegerOperator operator : values()) {
-            if (operator.name().toLowerCase(Locale.ROOT).equals(word)) {
+            if (operator.name().toLowerCase(Locale.ROOT).equals(keyword)) {
                 return operator;
             }
         }

@@ -38,14 +38,14 @@ public enum MatchMethod {
     VERSION;
 
     /** Returns the keyword that follows {@code -m}. */
-    public String word() {
+    public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the method for a keyword, or null. */
-    public static @Nullable MatchMethod of(String word) {
+    public static @Nullable MatchMethod of(String keyword) {
         for (MatchMethod method : values()) {
-            if (method != METH && method != VERSION && method.word().equals(word)) {
+            if (method != METH && method != VERSION && method.keyword().equals(keyword)) {
                 return method;
             }
         }
@@ -65,7 +65,7 @@ public enum MatchMethod {
     }
 
     /** Returns the type to which the sample is cast before comparison. */
-    public SampleType compares() {
+    public SampleType comparedType() {
         return switch (this) {
             case FOUND -> SampleType.ANY;
             case BOOL -> SampleType.BOOL;
@@ -81,7 +81,7 @@ public enum MatchMethod {
         if (this == BIN) {
             return type == SampleType.STR || type == SampleType.BIN || type == SampleType.ANY;
         }
-        return type.castsTo(compares());
+        return type.castsTo(comparedType());
     }
 
     /** Returns whether this method ignores patterns. */

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** Index of networks, searched with one lookup per prefix length in use, longest first. Addresses of the other family are compared as described in manual section 7.1.6. */
 final class NetworkIndex<T> implements PatternIndex<T> {
 
-    private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
+    private static final Pattern OCTAL_PART = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
 
     private final Map<Integer, Map<IpAddress, T>> v4ByLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
     private final Map<Integer, Map<IpAddress, T>> v6ByLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
     private final List<Sparse<T>> sparse = new CopyOnWriteArrayList<>();
-    private boolean hidesSome;
+    private boolean hasDuplicates;
 
     /** IPv4 pattern with a non-contiguous mask. These are tried in order after the networks. */
-    private record Sparse<T>(IpAddress address, IpAddress mask, T meaning) {
-        static <T> Sparse<T> of(String pattern, T meaning) throws BadPatternException {
+    private record Sparse<T>(IpAddress address, IpAddress mask, T payload) {
+        static <T> Sparse<T> of(String pattern, T payload) throws BadPatternException {
             int slash = pattern.indexOf('/');
             IpAddress address = slash < 0 ? null : IpAddress.parse(pattern.substring(0, slash));
             IpAddress mask = IpAddress.parse(pattern.substring(slash + 1));
@@ -34,22 +34,22 @@ final class NetworkIndex<T> implements PatternIndex<T> {
                 throw new BadPatternException(
                         "'" + pattern + "' is not a valid IPv4 or IPv6 address");
             }
-            return new Sparse<>(address.masked(mask), mask, meaning);
+            return new Sparse<>(address.masked(mask), mask, payload);
         }
     }
 
     @Override
-    public void add(String pattern, T meaning) throws BadPatternException {
+    public void add(String pattern, T payload) throws BadPatternException {
         IpNetwork network = network(pattern);
         if (network == null) {
-            sparse.add(Sparse.of(pattern, meaning));
+            sparse.add(Sparse.of(pattern, payload));
             return;
         }
-        hidesSome |=
+        hasDuplicates |=
                 family(network)
                                 .computeIfAbsent(
                                         network.prefixBits(), _ -> new ConcurrentHashMap<>())
-                                .putIfAbsent(network.address(), meaning)
+                                .putIfAbsent(network.address(), payload)
                         != null;
     }
 
@@ -69,7 +69,7 @@ final class NetworkIndex<T> implements PatternIndex<T> {
     private @Nullable T findSparse(@Nullable IpAddress v4) {
         for (Sparse<T> each : sparse) {
             if (v4 != null && v4.masked(each.mask).equals(each.address)) {
-                return each.meaning;
+                return each.payload;
             }
         }
         return null;
@@ -77,10 +77,10 @@ final class NetworkIndex<T> implements PatternIndex<T> {
 
     @Override
     public boolean remove(String pattern) {
-        IpNetwork network = hidesSome ? null : network(pattern);
-        Map<IpAddress, T> home = network == null ? null : family(network).get(network.prefixBits());
-        if (network != null && home != null) {
-            home.remove(network.address());
+        IpNetwork network = hasDuplicates ? null : network(pattern);
+        Map<IpAddress, T> bucket = network == null ? null : family(network).get(network.prefixBits());
+        if (network != null && bucket != null) {
+            bucket.remove(network.address());
         }
         return network != null;
     }
@@ -102,8 +102,8 @@ final class NetworkIndex<T> implements PatternIndex<T> {
     /** Parses a network. Like HAProxy and inet_aton(3), reads a part with a leading zero as octal: 010 is 8. */
     private static @Nullable IpNetwork network(String pattern) {
         return IpNetwork.parse(
-                OCTAL_OCTET
+                OCTAL_PART
                         .matcher(pattern)
-                        .replaceAll(octet -> Integer.toString(Integer.parseInt(octet.group(), 8))));
+                        .replaceAll(part -> Integer.toString(Integer.parseInt(part.group(), 8))));
     }
 }

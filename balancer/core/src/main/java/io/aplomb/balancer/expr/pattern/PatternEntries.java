@@ -17,9 +17,9 @@ final class PatternEntries {
         byPattern.merge(entry.pattern(), List.of(entry), PatternEntries::joined);
     }
 
-    private static List<PatternEntry> joined(List<PatternEntry> some, List<PatternEntry> more) {
-        List<PatternEntry> both = new ArrayList<>(some);
-        both.addAll(more);
+    private static List<PatternEntry> joined(List<PatternEntry> existing, List<PatternEntry> added) {
+        List<PatternEntry> both = new ArrayList<>(existing);
+        both.addAll(added);
         return both;
     }
 
@@ -28,11 +28,11 @@ final class PatternEntries {
     }
 
     boolean removeAll(String pattern) {
-        List<PatternEntry> gone = byPattern.remove(pattern);
-        if (gone != null) {
-            gone.forEach(inOrder::remove);
+        List<PatternEntry> removed = byPattern.remove(pattern);
+        if (removed != null) {
+            removed.forEach(inOrder::remove);
         }
-        return gone != null;
+        return removed != null;
     }
 
     void remove(PatternEntry entry) {
@@ -54,7 +54,7 @@ final class PatternEntries {
     }
 
     /** Returns the entries that can match: the first entry of each distinct pattern. */
-    List<PatternEntry> firsts() {
+    List<PatternEntry> distinct() {
         return inOrder.stream().filter(entry -> of(entry.pattern()).getFirst() == entry).toList();
     }
 

@@ -17,16 +17,16 @@ public final class PatternEntry {
     private final long number = NUMBERS.getAndIncrement();
     private final String pattern;
     private final int line;
-    private volatile @Nullable Meaning meaning;
+    private volatile @Nullable TypedValue typedValue;
 
     /** The value converted to every map output type in advance, so that a lookup does not allocate. */
-    private record Meaning(Value text, @Nullable Value integer, @Nullable Value address) {}
+    private record TypedValue(Value text, @Nullable Value integer, @Nullable Value address) {}
 
     /** Creates an entry. @param value null in a plain pattern list @param line the line in the file, or 0 for an entry added at run time */
     PatternEntry(String pattern, @Nullable String value, int line) {
         this.pattern = pattern;
         this.line = line;
-        this.meaning = value == null ? null : meaning(value);
+        this.typedValue = value == null ? null : parseValue(value);
     }
 
     /** Returns the entry's ID in the runtime API, where HAProxy uses its memory address. */
@@ -45,29 +45,29 @@ public final class PatternEntry {
 
     /** Returns the value as written, or null if there is none. */
     public @Nullable String text() {
-        Meaning now = meaning;
-        return now == null ? null : now.text.asText();
+        TypedValue current = typedValue;
+        return current == null ? null : current.text.asText();
     }
 
     /** Returns the value as the given type, or null if it is not valid for that type. */
     public @Nullable Value value(SampleType type) {
-        Meaning now = meaning;
-        if (now == null) {
+        TypedValue current = typedValue;
+        if (current == null) {
             return null;
         }
         return switch (type) {
-            case SINT -> now.integer;
-            case ADDR -> now.address;
-            default -> now.text;
+            case SINT -> current.integer;
+            case ADDR -> current.address;
+            default -> current.text;
         };
     }
 
     void set(String value) {
-        meaning = meaning(value);
+        typedValue = parseValue(value);
     }
 
-    private static Meaning meaning(String text) {
-        return new Meaning(Value.of(text), integer(text), address(text));
+    private static TypedValue parseValue(String text) {
+        return new TypedValue(Value.of(text), integer(text), address(text));
     }
 
     private static @Nullable Value integer(String text) {
@@ -85,10 +85,10 @@ public final class PatternEntry {
     }
 
     private static @Nullable Value address(String text) {
-        boolean maybe =
+        boolean plausible =
                 !text.isEmpty()
                         && (text.indexOf(':') >= 0 || Character.digit(text.charAt(0), 10) >= 0);
-        IpAddress address = maybe ? IpAddress.parse(text) : null;
+        IpAddress address = plausible ? IpAddress.parse(text) : null;
         return address == null ? null : Value.of(address);
     }
 }

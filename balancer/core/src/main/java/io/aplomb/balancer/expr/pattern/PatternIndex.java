@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface PatternIndex<T> {
 
     /** Adds a pattern. @throws BadPatternException if the pattern is invalid */
-    void add(String pattern, T meaning) throws BadPatternException;
+    void add(String pattern, T payload) throws BadPatternException;
 
     /** Returns the payload of the matching pattern, or null. The longest network or prefix wins, otherwise the first pattern added. @param value the sample, already cast to the type that the method compares */
     @Nullable T find(Value value);
@@ -28,7 +28,7 @@ public interface PatternIndex<T> {
             case STR, METH -> new TextIndex<>(TextIndex.Side.WHOLE, ignoreCase);
             case BEG -> new TextIndex<>(TextIndex.Side.START, ignoreCase);
             case END -> new TextIndex<>(TextIndex.Side.END, ignoreCase);
-            case SUB, DIR, DOM -> new PartIndex<>(method, ignoreCase);
+            case SUB, DIR, DOM -> new SubstringIndex<>(method, ignoreCase);
             case REG -> new RegexIndex<>(ignoreCase);
         };
     }

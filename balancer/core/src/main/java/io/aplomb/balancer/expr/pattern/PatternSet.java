@@ -65,9 +65,9 @@ public final class PatternSet {
     }
 
     /** Records a use in the configuration, for {@link #description}. */
-    synchronized void usedBy(String who, SourcePosition where, boolean asMap) {
-        String form = file == null ? "%s file '%s' line %d" : "by %s at file '%s' line %d";
-        uses.add(form.formatted(who, where.file(), where.line()));
+    synchronized void usedBy(String user, SourcePosition where, boolean asMap) {
+        String format = file == null ? "%s file '%s' line %d" : "by %s at file '%s' line %d";
+        uses.add(format.formatted(user, where.file(), where.line()));
         listedAsMap |= asMap;
         listedAsAcl |= !asMap;
     }
@@ -101,7 +101,7 @@ public final class PatternSet {
 
     synchronized void fill(List<PatternEntry> entries, boolean asMap) {
         map = asMap;
-        entries.forEach(shown()::add);
+        entries.forEach(currentEntries()::add);
     }
 
     /** Returns the view for a matching method. Callers with equal arguments share one view. @param output the output type of a map, or null for an ACL @throws BadPatternException if an entry is invalid for the method; it carries the entry's line */
@@ -114,14 +114,14 @@ public final class PatternSet {
             }
         }
         PatternView view = new PatternView(this, method, ignoreCase, output);
-        view.arrange(shown().firsts());
+        view.rebuild(currentEntries().distinct());
         views.add(view);
         return view;
     }
 
     /** Returns whether the current version contains the pattern. */
     public synchronized boolean contains(String pattern) {
-        return !shown().of(pattern).isEmpty();
+        return !currentEntries().of(pattern).isEmpty();
     }
 
     /** Adds a pattern. If it is a duplicate, lookups still find the earlier entry. @param value null in a plain pattern list @throws BadPatternException if a view rejects the pattern; the set is then unchanged */
@@ -157,7 +157,7 @@ public final class PatternSet {
 
     /** Like {@link #set(String, String)}, for the entry with the given {@link PatternEntry#number}. */
     public synchronized boolean set(long number, String value) throws BadPatternException {
-        return set(shown().numbered(number), value);
+        return set(currentEntries().numbered(number), value);
     }
 
     private boolean set(List<PatternEntry> entries, String value) throws BadPatternException {
@@ -177,13 +177,13 @@ public final class PatternSet {
         for (PatternEntries entries : versions.tailMap(current, false).values()) {
             prepared |= entries.removeAll(pattern);
         }
-        if (!shown().removeAll(pattern)) {
+        if (!currentEntries().removeAll(pattern)) {
             return prepared;
         }
         edited = true;
         for (PatternView view : views) {
             if (!view.remove(pattern)) {
-                arrange(view);
+                rebuild(view);
             }
         }
         return true;
@@ -191,10 +191,10 @@ public final class PatternSet {
 
     /** Removes the entry with the given {@link PatternEntry#number}. Returns false if there is none. */
     public synchronized boolean remove(long number) {
-        List<PatternEntry> found = shown().numbered(number);
-        found.forEach(shown()::remove);
+        List<PatternEntry> found = currentEntries().numbered(number);
+        found.forEach(currentEntries()::remove);
         if (!found.isEmpty()) {
-            views.forEach(this::arrange);
+            views.forEach(this::rebuild);
         }
         return !found.isEmpty();
     }
@@ -224,7 +224,7 @@ public final class PatternSet {
         current = version;
         versions.headMap(version).clear();
         versions.computeIfAbsent(version, _ -> new PatternEntries());
-        views.forEach(this::arrange);
+        views.forEach(this::rebuild);
         return true;
     }
 
@@ -232,7 +232,7 @@ public final class PatternSet {
     public synchronized void clear(int version) {
         if (version == current) {
             versions.put(version, new PatternEntries());
-            views.forEach(this::arrange);
+            views.forEach(this::rebuild);
         } else {
             versions.remove(version);
         }
@@ -245,12 +245,12 @@ public final class PatternSet {
     }
 
     /** Returns whether a set of the previous configuration was never edited and has the same content as this one. */
-    public boolean isSameAs(PatternSet former) {
-        return !former.isEdited() && content().equals(former.content());
+    public boolean isSameAs(PatternSet previous) {
+        return !previous.isEdited() && content().equals(previous.content());
     }
 
     /** Marks the current content as loaded from the configuration rather than edited at run time. */
-    public synchronized void loaded() {
+    public synchronized void markLoaded() {
         edited = false;
     }
 
@@ -259,7 +259,7 @@ public final class PatternSet {
     }
 
     private synchronized List<String> content() {
-        return shown().all().stream()
+        return currentEntries().all().stream()
                 .map(entry -> networkOf(entry.pattern()) + "\n" + entry.text())
                 .toList();
     }
@@ -269,14 +269,14 @@ public final class PatternSet {
         return versions.values().stream().mapToInt(PatternEntries::size).sum();
     }
 
-    private PatternEntries shown() {
+    private PatternEntries currentEntries() {
         return Check.present(versions.get(current), "the current version");
     }
 
-    private void arrange(PatternView view) {
+    private void rebuild(PatternView view) {
         edited = true;
         try {
-            view.arrange(shown().firsts());
+            view.rebuild(currentEntries().distinct());
         } catch (BadPatternException impossible) {
             throw new IllegalStateException("an entry was not checked", impossible);
         }

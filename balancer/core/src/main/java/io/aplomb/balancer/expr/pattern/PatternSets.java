@@ -18,7 +18,7 @@ public final class PatternSets {
     private final PatternCache cache = new PatternCache();
     private final Map<String, PatternSet> named = new LinkedHashMap<>();
     private final List<PatternSet> used = new ArrayList<>();
-    private final Map<Integer, PatternSet> numbersGiven = new TreeMap<>();
+    private final Map<Integer, PatternSet> explicitIds = new TreeMap<>();
 
     /** Creates a registry that reads pattern files from {@code files}. */
     public PatternSets(SampleResources files) {
@@ -45,18 +45,18 @@ public final class PatternSets {
     }
 
     /** Returns a file's set for a map converter, or null if the file cannot be read. */
-    public @Nullable PatternSet ofMap(String file, SourcePosition user) throws BadPatternException {
-        return read(file, true, user, "map");
+    public @Nullable PatternSet ofMap(String file, SourcePosition usedAt) throws BadPatternException {
+        return read(file, true, usedAt, "map");
     }
 
     /** Returns a file's set for an ACL, or null if the file cannot be read. @param twoColumns whether values follow the patterns (flag {@code -M}) */
-    public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition user)
+    public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition usedAt)
             throws BadPatternException {
-        return read(file, twoColumns, user, "acl");
+        return read(file, twoColumns, usedAt, "acl");
     }
 
     private @Nullable PatternSet read(
-            String file, boolean twoColumns, SourcePosition user, String who)
+            String file, boolean twoColumns, SourcePosition usedAt, String kind)
             throws BadPatternException {
         PatternSet set = named(file);
         Boolean before = set.readAsMap();
@@ -72,17 +72,17 @@ public final class PatternSets {
                     "the file '%s' is already used as a %s column file"
                             .formatted(file, before ? "two" : "one"));
         }
-        set.usedBy(who, user, who.equals("map"));
+        set.usedBy(kind, usedAt, kind.equals("map"));
         return set;
     }
 
     /** Creates the set for an ACL's inline patterns. @param number the ID given with {@code -u}, or -1 */
-    public PatternSet written(String criterion, int number, SourcePosition user) {
+    public PatternSet inline(String criterion, int number, SourcePosition usedAt) {
         PatternSet set = new PatternSet(null, null);
-        set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", user, false);
+        set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", usedAt, false);
         used.add(set);
         if (number >= 0) {
-            numbersGiven.put(number, set);
+            explicitIds.put(number, set);
         }
         return set;
     }
@@ -94,10 +94,10 @@ public final class PatternSets {
 
     /** Returns the sets in use by ID: the one given with {@code -u}, otherwise the next free one from 0. */
     public Map<Integer, PatternSet> numbered() {
-        Map<Integer, PatternSet> all = new TreeMap<>(numbersGiven);
+        Map<Integer, PatternSet> all = new TreeMap<>(explicitIds);
         int next = 0;
         for (PatternSet set : used) {
-            if (!numbersGiven.containsValue(set)) {
+            if (!explicitIds.containsValue(set)) {
                 while (all.containsKey(next)) {
                     next++;
                 }

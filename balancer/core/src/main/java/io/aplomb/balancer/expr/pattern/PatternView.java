@@ -95,20 +95,20 @@ public final class PatternView {
 
     /** Removes a pattern. Returns false if the view must be rebuilt instead. */
     boolean remove(String pattern) {
-        boolean gone = index.remove(resolved(pattern));
+        boolean removed = index.remove(resolved(pattern));
         revision = new Object();
-        return gone;
+        return removed;
     }
 
     /** Replaces the index with one that contains exactly these entries. */
-    void arrange(Iterable<PatternEntry> entries) throws BadPatternException {
+    void rebuild(Iterable<PatternEntry> entries) throws BadPatternException {
         PatternIndex<PatternEntry> fresh = PatternIndex.of(method, ignoreCase);
         for (PatternEntry entry : entries) {
             try {
                 checkValue(entry, entry.text());
                 fresh.add(resolved(entry.pattern()), entry);
-            } catch (BadPatternException wrong) {
-                throw new BadPatternException(wrong.reason(), entry.line());
+            } catch (BadPatternException e) {
+                throw new BadPatternException(e.reason(), entry.line());
             }
         }
         index = fresh;

@@ -15,7 +15,7 @@ public final class RangeIndex<T> implements PatternIndex<T> {
         VERSION
     }
 
-    private record Range<T>(long low, long high, T meaning) {}
+    private record Range<T>(long low, long high, T payload) {}
 
     private final Measure measure;
     private final Map<Long, T> exact = new ConcurrentHashMap<>();
@@ -26,10 +26,10 @@ public final class RangeIndex<T> implements PatternIndex<T> {
     }
 
     @Override
-    public void add(String pattern, T meaning) throws BadPatternException {
+    public void add(String pattern, T payload) throws BadPatternException {
         int colon = pattern.contains(":") ? pattern.indexOf(':') : pattern.indexOf('-', 1);
         if (colon < 0) {
-            exact.putIfAbsent(number(pattern, pattern, measure), meaning);
+            exact.putIfAbsent(number(pattern, pattern, measure), payload);
             return;
         }
         String low = pattern.substring(0, colon);
@@ -40,7 +40,7 @@ public final class RangeIndex<T> implements PatternIndex<T> {
         addRange(
                 low.isEmpty() ? Long.MIN_VALUE : number(low, pattern, measure),
                 high.isEmpty() ? Long.MAX_VALUE : number(high, pattern, measure),
-                meaning);
+                payload);
     }
 
     /** Converts an operator and its operand to a range, for example {@code ge 5} to {@code 5:}. */
@@ -67,20 +67,20 @@ public final class RangeIndex<T> implements PatternIndex<T> {
         long number =
                 switch (value) {
                     case Value.IntValue(long n) -> n;
-                    case Value.BoolValue(boolean truth) -> truth ? 1 : 0;
+                    case Value.BoolValue(boolean flag) -> flag ? 1 : 0;
                     case Value.TextValue(String text) -> text.length();
-                    case Value.BinaryValue(byte[] octets) -> octets.length;
+                    case Value.BinaryValue(byte[] bytes) -> bytes.length;
                     case Value.IpValue _, Value.MethodValue _ -> -1;
                 };
         T found = exact.get(number);
         if (found != null) {
             return found;
         }
-        GrowingList.Shown<Range<T>> now = ranges.shown();
-        for (int i = 0; i < now.size(); i++) {
-            Range<T> range = now.get(i);
+        GrowingList.Snapshot<Range<T>> snapshot = ranges.snapshot();
+        for (int i = 0; i < snapshot.size(); i++) {
+            Range<T> range = snapshot.get(i);
             if (number >= range.low && number <= range.high) {
-                return range.meaning;
+                return range.payload;
             }
         }
         return null;
@@ -91,8 +91,8 @@ public final class RangeIndex<T> implements PatternIndex<T> {
         return false;
     }
 
-    private void addRange(long low, long high, T meaning) {
-        ranges.add(new Range<>(low, high, meaning));
+    private void addRange(long low, long high, T payload) {
+        ranges.add(new Range<>(low, high, payload));
     }
 
     private static long number(String text, String pattern, Measure measure)

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Index of regular expressions, tried in insertion order (manual section 7.1.4). */
 final class RegexIndex<T> implements PatternIndex<T> {
 
-    private record Entry<T>(String source, Pattern regex, T meaning) {}
+    private record Entry<T>(String source, Pattern regex, T payload) {}
 
     private final boolean ignoreCase;
     private final GrowingList<Entry<T>> entries = new GrowingList<>();
@@ -21,13 +21,13 @@ final class RegexIndex<T> implements PatternIndex<T> {
     }
 
     @Override
-    public void add(String pattern, T meaning) throws BadPatternException {
+    public void add(String pattern, T payload) throws BadPatternException {
         try {
-            entries.add(new Entry<>(pattern, Regexes.compile(pattern, ignoreCase), meaning));
-        } catch (PatternSyntaxException wrong) {
+            entries.add(new Entry<>(pattern, Regexes.compile(pattern, ignoreCase), payload));
+        } catch (PatternSyntaxException e) {
             throw new BadPatternException(
                     "regex '%s' is invalid: %s near offset %d"
-                            .formatted(pattern, wrong.getDescription(), wrong.getIndex()));
+                            .formatted(pattern, e.getDescription(), e.getIndex()));
         }
     }
 
@@ -36,22 +36,22 @@ final class RegexIndex<T> implements PatternIndex<T> {
         if (!(value instanceof Value.TextValue(String text))) {
             return null;
         }
-        GrowingList.Shown<Entry<T>> now = entries.shown();
-        for (int i = 0; i < now.size(); i++) {
-            if (Regexes.search(now.get(i).regex, text) != null) {
-                return now.get(i).meaning;
+        GrowingList.Snapshot<Entry<T>> snapshot = entries.snapshot();
+        for (int i = 0; i < snapshot.size(); i++) {
+            if (Regexes.search(snapshot.get(i).regex, text) != null) {
+                return snapshot.get(i).payload;
             }
         }
         return null;
     }
 
     /** Applies the function to the payload and match of the first expression that matches. Returns null if none does. */
-    <R> @Nullable R search(String text, BiFunction<T, Matcher, R> use) {
-        GrowingList.Shown<Entry<T>> now = entries.shown();
-        for (int i = 0; i < now.size(); i++) {
-            Matcher matcher = Regexes.search(now.get(i).regex, text);
+    <R> @Nullable R search(String text, BiFunction<T, Matcher, R> mapper) {
+        GrowingList.Snapshot<Entry<T>> snapshot = entries.snapshot();
+        for (int i = 0; i < snapshot.size(); i++) {
+            Matcher matcher = Regexes.search(snapshot.get(i).regex, text);
             if (matcher != null) {
-                return use.apply(now.get(i).meaning, matcher);
+                return mapper.apply(snapshot.get(i).payload, matcher);
             }
         }
         return null;

@@ -22,7 +22,7 @@ final class TextIndex<T> implements PatternIndex<T> {
     private final Map<Integer, Map<String, T>> byLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
     private volatile int[] lengths = {};
-    private boolean hidesSome;
+    private boolean hasDuplicates;
 
     TextIndex(Side side, boolean ignoreCase) {
         this.side = side;
@@ -30,10 +30,10 @@ final class TextIndex<T> implements PatternIndex<T> {
     }
 
     @Override
-    public void add(String pattern, T meaning) {
+    public void add(String pattern, T payload) {
         String key = ignoreCase ? AsciiCase.lower(pattern) : pattern;
         if (side == Side.WHOLE) {
-            hidesSome |= whole.putIfAbsent(key, meaning) != null;
+            hasDuplicates |= whole.putIfAbsent(key, payload) != null;
             return;
         }
         Map<String, T> sameLength = byLength.get(key.length());
@@ -42,7 +42,7 @@ final class TextIndex<T> implements PatternIndex<T> {
             byLength.put(key.length(), sameLength);
             lengths = byLength.keySet().stream().mapToInt(Integer::intValue).toArray();
         }
-        hidesSome |= sameLength.putIfAbsent(key, meaning) != null;
+        hasDuplicates |= sameLength.putIfAbsent(key, payload) != null;
     }
 
     @Override
@@ -68,13 +68,13 @@ final class TextIndex<T> implements PatternIndex<T> {
 
     @Override
     public boolean remove(String pattern) {
-        if (hidesSome) {
+        if (hasDuplicates) {
             return false;
         }
         String key = ignoreCase ? AsciiCase.lower(pattern) : pattern;
-        Map<String, T> home = side == Side.WHOLE ? whole : byLength.get(key.length());
-        if (home != null) {
-            home.remove(key);
+        Map<String, T> bucket = side == Side.WHOLE ? whole : byLength.get(key.length());
+        if (bucket != null) {
+            bucket.remove(key);
         }
         return true;
     }

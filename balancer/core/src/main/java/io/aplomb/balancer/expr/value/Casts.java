@@ -127,27 +127,27 @@ final class Casts {
             case BoolValue(boolean truth) -> Value.of(truth ? "1" : "0");
             case IntValue(long number) -> Value.of(Long.toString(number));
             case IpValue(IpAddress address) -> Value.of(address.toString());
-            case BinaryValue(byte[] octets) -> Value.of(untilNul(octets));
+            case BinaryValue(byte[] bytes) -> Value.of(untilNul(bytes));
             case MethodValue(String method) -> Value.of(method);
         };
     }
 
     /** Converts bytes to text up to the first NUL, like a C string. */
-    private static String untilNul(byte[] octets) {
+    private static String untilNul(byte[] bytes) {
         int length = 0;
-        while (length < octets.length && octets[length] != 0) {
+        while (length < bytes.length && bytes[length] != 0) {
             length++;
         }
-        return Octets.text(octets, 0, length);
+        return ByteStrings.text(bytes, 0, length);
     }
 
     private static Value toBinary(Value value) {
         return switch (value) {
             case BinaryValue binary -> binary;
-            case TextValue(String text) -> Value.of(Octets.of(text));
+            case TextValue(String text) -> Value.of(ByteStrings.of(text));
             case IntValue(long number) -> Value.of(bigEndian(number));
             case IpValue(IpAddress address) -> Value.of(address.toBytes());
-            case MethodValue(String method) -> Value.of(Octets.of(method));
+            case MethodValue(String method) -> Value.of(ByteStrings.of(method));
             case BoolValue(boolean truth) -> Value.of(bigEndian(truth ? 1 : 0));
         };
     }
@@ -156,8 +156,8 @@ final class Casts {
         return switch (value) {
             case MethodValue method -> method;
             case TextValue(String text) -> new MethodValue(text.toUpperCase(Locale.ROOT));
-            case BinaryValue(byte[] octets) ->
-                    new MethodValue(Octets.text(octets).toUpperCase(Locale.ROOT));
+            case BinaryValue(byte[] bytes) ->
+                    new MethodValue(ByteStrings.text(bytes).toUpperCase(Locale.ROOT));
             case BoolValue _, IntValue _, IpValue _ -> null;
         };
     }
@@ -167,10 +167,10 @@ final class Casts {
     }
 
     private static byte[] bigEndian(long number) {
-        byte[] octets = new byte[8];
+        byte[] bytes = new byte[8];
         for (int i = 0; i < 8; i++) {
-            octets[i] = (byte) (number >>> (56 - 8 * i));
+            bytes[i] = (byte) (number >>> (56 - 8 * i));
         }
-        return octets;
+        return bytes;
     }
 }

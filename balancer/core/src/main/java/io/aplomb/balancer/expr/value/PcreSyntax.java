@@ -46,7 +46,7 @@ final class PcreSyntax {
         private final boolean wasUngreedy = ungreedy;
         private final int capturesBefore = captures;
         private final boolean resetsBranches;
-        private int mostCaptures;
+        private int maxCaptures;
 
         Group(boolean resetsBranches) {
             this.resetsBranches = resetsBranches;
@@ -62,11 +62,11 @@ final class PcreSyntax {
     /** Translates an expression for java.util.regex. Use {@link RegexGroups} to read the groups of a match. */
     static String translate(String regex) {
         PcreSyntax plain = new PcreSyntax(regex, false);
-        String translated = plain.whole();
-        return plain.needsLabels ? new PcreSyntax(regex, true).whole() : translated;
+        String translated = plain.translateAll();
+        return plain.needsLabels ? new PcreSyntax(regex, true).translateAll() : translated;
     }
 
-    private String whole() {
+    private String translateAll() {
         while (at < regex.length()) {
             switch (regex.charAt(at)) {
                 case '\\' -> escape();
@@ -93,7 +93,7 @@ final class PcreSyntax {
             int number = Integer.parseInt(token.group().replaceAll("[^-\\d]", ""));
             int absolute = number < 0 ? captures + 1 + number : number;
             if (absolute < 1) {
-                throw refusal("Reference to a group that does not exist");
+                throw syntaxError("Reference to a group that does not exist");
             }
             reference("(?:\\" + absolute + ")");
         } else {
@@ -102,7 +102,7 @@ final class PcreSyntax {
     }
 
     private boolean isReference() {
-        return sees(DIGITS)
+        return lookingAt(DIGITS)
                 && Integer.parseInt(token.group(1))
                         < Math.max(FIRST_AMBIGUOUS_REFERENCE, captures + 1);
     }
@@ -113,14 +113,14 @@ final class PcreSyntax {
 
     private void reference(String text) {
         if (labelsGroups) {
-            throw refusal("Back references are not available together with \\K or (?|");
+            throw syntaxError("Back references are not available together with \\K or (?|");
         }
         out.append(text);
     }
 
     /** Encodes underscores, which Java does not allow in group names. */
-    private static String name(String given) {
-        return given.replace("_", "U5f");
+    private static String name(String pcreName) {
+        return pcreName.replace("_", "U5f");
     }
 
     private void character() {
@@ -179,7 +179,7 @@ final class PcreSyntax {
     private void nextBranch() {
         Group group = open.peek();
         if (group != null && group.resetsBranches) {
-            group.mostCaptures = Math.max(group.mostCaptures, captures);
+            group.maxCaptures = Math.max(group.maxCaptures, captures);
             captures = group.capturesBefore;
         }
         copy();
@@ -188,7 +188,7 @@ final class PcreSyntax {
     private void closeGroup() {
         Group group = open.poll();
         if (group != null) {
-            captures = Math.max(group.mostCaptures, captures);
+            captures = Math.max(group.maxCaptures, captures);
             ungreedy = group.wasUngreedy;
         }
         copy();
@@ -239,7 +239,7 @@ final class PcreSyntax {
             case "ascii" -> "\\p{ASCII}";
             case "xdigit" -> "\\p{XDigit}";
             case "word" -> "\\w";
-            default -> throw refusal("Unknown POSIX class '" + name + "'");
+            default -> throw syntaxError("Unknown POSIX class '" + name + "'");
         };
     }
 
@@ -253,23 +253,23 @@ final class PcreSyntax {
         }
     }
 
-    private boolean sees(Pattern form) {
+    private boolean lookingAt(Pattern form) {
         return token.usePattern(form).region(at, regex.length()).lookingAt();
     }
 
     private boolean take(Pattern form) {
-        boolean there = sees(form);
-        at = there ? token.end() : at;
-        return there;
+        boolean matched = lookingAt(form);
+        at = matched ? token.end() : at;
+        return matched;
     }
 
     private boolean take(String text) {
-        boolean there = regex.startsWith(text, at);
-        at += there ? text.length() : 0;
-        return there;
+        boolean matched = regex.startsWith(text, at);
+        at += matched ? text.length() : 0;
+        return matched;
     }
 
-    private PatternSyntaxException refusal(String why) {
-        return new PatternSyntaxException(why, regex, at);
+    private PatternSyntaxException syntaxError(String reason) {
+        return new PatternSyntaxException(reason, regex, at);
     }
 }

@@ -16,14 +16,14 @@ public final class Regexes {
     /** Matches at the start of the search or of a line. */
     private static final String ANCHOR = "(?:\\G|(?<=\\n))";
 
-    private static final ThreadLocal<Consumer<String>> WITNESS =
+    private static final ThreadLocal<Consumer<String>> LIMIT_LISTENER =
             ThreadLocal.withInitial(() -> _ -> {});
 
     private Regexes() {}
 
     /** Sets the listener that receives the expression whenever a search on the calling thread reaches the match limit. */
-    public static void onLimit(Consumer<String> witness) {
-        WITNESS.set(witness);
+    public static void onLimit(Consumer<String> listener) {
+        LIMIT_LISTENER.set(listener);
     }
 
     /** Compiles an expression for searching byte strings (ISO-8859-1). @throws PatternSyntaxException if the expression is invalid; the message is meant for the operator */
@@ -41,15 +41,15 @@ public final class Regexes {
 
     /** Returns the first match in untrusted text, or null if there is none. As in HAProxy, a search that exceeds the backtracking limit counts as no match. */
     public static @Nullable Matcher search(Pattern pattern, String text) {
-        return searchOn(pattern.matcher(new MeteredText(text)));
+        return searchNext(pattern.matcher(new MeteredText(text)));
     }
 
     /** Continues a {@link #search} under the same limit. Returns null if there is no further match. */
-    public static @Nullable Matcher searchOn(Matcher matcher) {
+    public static @Nullable Matcher searchNext(Matcher matcher) {
         try {
             return matcher.find() ? matcher : null;
         } catch (MeteredText.ExhaustedException _) {
-            WITNESS.get().accept(matcher.pattern().pattern().replace(ANCHOR, ""));
+            LIMIT_LISTENER.get().accept(matcher.pattern().pattern().replace(ANCHOR, ""));
             return null;
         }
     }

@@ -20,11 +20,11 @@ public final class Replacement {
                 continue;
             }
             char next = template.charAt(++i);
-            int octet = next == 'x' ? hexOctet(template, i + 1) : -1;
+            int code = next == 'x' ? hexByte(template, i + 1) : -1;
             if (next >= '0' && next <= '9') {
                 out.append(RegexGroups.text(matcher, next - '0'));
-            } else if (octet >= 0) {
-                out.append((char) octet);
+            } else if (code >= 0) {
+                out.append((char) code);
                 i += 2;
             } else {
                 out.append(next);
@@ -33,7 +33,7 @@ public final class Replacement {
         return out.toString();
     }
 
-    private static int hexOctet(String text, int at) {
+    private static int hexByte(String text, int at) {
         if (at + 1 >= text.length()) {
             return -1;
         }

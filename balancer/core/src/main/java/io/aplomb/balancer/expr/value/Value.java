@@ -25,14 +25,14 @@ public sealed interface Value {
     default @Nullable Long asInteger() {
         return switch (castTo(SampleType.SINT)) {
             case IntValue(long number) -> number;
-            case BoolValue(boolean truth) -> truth ? 1L : 0L;
+            case BoolValue(boolean flag) -> flag ? 1L : 0L;
             case null, default -> null;
         };
     }
 
     /** Returns one of the two shared boolean values. */
-    static BoolValue of(boolean truth) {
-        return truth ? BoolValue.TRUE : BoolValue.FALSE;
+    static BoolValue of(boolean flag) {
+        return flag ? BoolValue.TRUE : BoolValue.FALSE;
     }
 
     /** Returns an integer value. */
@@ -51,8 +51,8 @@ public sealed interface Value {
     }
 
     /** Returns a binary value. The caller must not modify the array afterwards. */
-    static BinaryValue of(byte[] octets) {
-        return new BinaryValue(octets);
+    static BinaryValue of(byte[] bytes) {
+        return new BinaryValue(bytes);
     }
 
     /** Returns a text value, or null if the text is null. */
@@ -61,7 +61,7 @@ public sealed interface Value {
     }
 
     /** A boolean. */
-    record BoolValue(boolean truth) implements Value {
+    record BoolValue(boolean flag) implements Value {
         public static final BoolValue TRUE = new BoolValue(true);
         public static final BoolValue FALSE = new BoolValue(false);
 
@@ -99,7 +99,7 @@ public sealed interface Value {
     @SuppressWarnings(
             // equality is defined below; a copy would add cost to every request
             "ArrayRecordComponent")
-    record BinaryValue(byte[] octets) implements Value {
+    record BinaryValue(byte[] bytes) implements Value {
         @Override
         public SampleType type() {
             return SampleType.BIN;
@@ -107,17 +107,17 @@ public sealed interface Value {
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof BinaryValue(byte[] theirs) && Arrays.equals(octets, theirs);
+            return other instanceof BinaryValue(byte[] otherBytes) && Arrays.equals(bytes, otherBytes);
         }
 
         @Override
         public int hashCode() {
-            return Arrays.hashCode(octets);
+            return Arrays.hashCode(bytes);
         }
 
         @Override
         public String toString() {
-            return "BinaryValue[" + HexFormat.of().formatHex(octets) + "]";
+            return "BinaryValue[" + HexFormat.of().formatHex(bytes) + "]";
         }
     }
 

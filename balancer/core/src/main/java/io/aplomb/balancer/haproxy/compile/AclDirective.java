@@ -3,9 +3,9 @@ package io.aplomb.balancer.haproxy.compile;
 /** Handler for {@code acl NAME CRITERION ...} (manual 7.1). */
 final class AclDirective {
 
-    private final Load load;
+    private final LoadContext load;
 
-    AclDirective(Load load) {
+    AclDirective(LoadContext load) {
         this.load = load;
     }
 

@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -21,13 +21,13 @@ final class AcmeReader {
 
     private static final String DEFAULT_CURVE = "P-384";
     private static final int DEFAULT_BITS = 2_048;
-    private static final int MOST_BITS = 8_192;
+    private static final int MAX_BITS = 8_192;
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
-    AcmeReader(Load load, Directives directives) {
+    AcmeReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on("directory", AcmeReader::directory);
@@ -40,7 +40,7 @@ final class AcmeReader {
                         draft.rsa = line.oneOf("type", List.of("RSA", "ECDSA")).equals("RSA"));
         registry.on(
                 "bits",
-                (line, draft) -> draft.bits = line.integer("bits", DEFAULT_BITS, MOST_BITS));
+                (line, draft) -> draft.bits = line.integer("bits", DEFAULT_BITS, MAX_BITS));
         registry.on(
                 "curves",
                 (line, draft) ->
@@ -59,7 +59,7 @@ final class AcmeReader {
         }
         URI directory = draft.directory;
         if (directory == null) {
-            Word at = Findings.nameOf(section);
+            ConfigToken at = Findings.nameOf(section);
             load.diagnostics()
                     .error(
                             at.position(),
@@ -80,18 +80,18 @@ final class AcmeReader {
                         draft.rsa ? new KeyKind.Rsa(draft.bits) : new KeyKind.Ecdsa(draft.curve),
                         draft.challenge,
                         load.expressions().patterns().named(draft.map));
-        directives.unique(section, load.shared().acme.put(section.name(), authority) != null);
+        directives.checkUnique(section, load.shared().acme.put(section.name(), authority) != null);
     }
 
-    private static void directory(Line line, Draft draft) throws Refusal {
-        Word word = line.take("a URL");
-        if (!isHttpsUrl(word.text())) {
+    private static void directory(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken token = line.take("a URL");
+        if (!isHttpsUrl(token.text())) {
             throw line.error(
-                    word,
-                    "'%s' is not a valid ACME directory URL".formatted(word.text()),
+                    token,
+                    "'%s' is not a valid ACME directory URL".formatted(token.text()),
                     "write: https://acme-v02.api.letsencrypt.org/directory");
         }
-        draft.directory = URI.create(word.text());
+        draft.directory = URI.create(token.text());
     }
 
     private static boolean isHttpsUrl(String text) {
@@ -102,8 +102,8 @@ final class AcmeReader {
         }
     }
 
-    private static void challenge(Line line, Draft draft) throws Refusal {
-        Word kind = line.take("http-01 or tls-alpn-01");
+    private static void challenge(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken kind = line.take("http-01 or tls-alpn-01");
         draft.challenge =
                 switch (kind.text().toLowerCase(Locale.ROOT)) {
                     case "http-01" -> AcmeAuthority.Challenge.HTTP_01;

@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -47,13 +47,13 @@ final class ActionTable<A> {
     }
 
     /** Parses the next token as an action with its arguments, up to the condition. */
-    A read(Line line, ProxyDraft proxy, UsePoint point) throws Refusal {
-        Word word = line.take("an action");
-        String text = word.text();
+    A read(Line line, ProxyDraft proxy, UsePoint point) throws InvalidLineException {
+        ConfigToken token = line.take("an action");
+        String text = token.text();
         int open = text.indexOf('(');
         String name = open > 0 ? text.substring(0, open) : text;
         if (open > 0 && !text.endsWith(")")) {
-            throw line.error(word, "missing ')' in '%s'".formatted(text));
+            throw line.error(token, "missing ')' in '%s'".formatted(text));
         }
         String argument = open > 0 ? text.substring(open + 1, text.length() - 1) : "";
         ActionReader<? extends A> reader = readers.get(name);
@@ -63,7 +63,7 @@ final class ActionTable<A> {
             reader = argument.isEmpty() ? null : numbered.get(prefix);
         }
         if (reader == null) {
-            throw line.unknown(word, "'" + keyword + "' action", actions());
+            throw line.unknown(token, "'" + keyword + "' action", actions());
         }
         return reader.read(line, new RuleSite(proxy, point, argument));
     }

@@ -14,7 +14,7 @@ import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.RefusedChangeException;
 import io.aplomb.balancer.model.RuntimeParser;
 import io.aplomb.balancer.model.Server;
-import io.aplomb.balancer.model.ServerName.First;
+import io.aplomb.balancer.model.ServerName.InitAddress;
 import io.aplomb.balancer.model.ServersFile;
 import io.aplomb.balancer.model.TlsClient;
 import io.aplomb.base.Bytes;
@@ -23,8 +23,8 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,13 +41,13 @@ final class AdditionParser implements RuntimeParser {
     private static final SourcePosition COMMAND = SourcePosition.ofFile("CLI");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]*");
 
-    private final Load loaded;
+    private final LoadContext loaded;
     private final FileResolver files;
     private final Map<String, ProxyDraft> defaults;
     private final Map<String, ProxyDraft> backends = new HashMap<>();
 
     AdditionParser(
-            Load loaded,
+            LoadContext loaded,
             FileResolver files,
             Map<String, ProxyDraft> defaults,
             List<ProxyDraft> proxies) {
@@ -60,21 +60,21 @@ final class AdditionParser implements RuntimeParser {
     }
 
     @Override
-    public Server server(String backend, List<String> words, int id) throws RefusedChangeException {
-        if (words.size() < 2) {
+    public Server server(String backend, List<String> arguments, int id) throws RefusedChangeException {
+        if (arguments.size() < 2) {
             throw new RefusedChangeException(
                     "'server' expects <name> and <addr>[:<port>] as arguments.\n");
         }
-        checkName("server", words.getFirst());
-        Load load = newLoad();
-        List<Word> line = words.stream().map(AdditionParser::word).toList();
+        checkName("server", arguments.getFirst());
+        LoadContext load = newLoad();
+        List<ConfigToken> line = arguments.stream().map(AdditionParser::token).toList();
         new OptionScanner(KeywordTable.standard(), load.diagnostics())
                 .scan(Scope.SERVER, line.subList(2, line.size()));
-        refuseErrors(load);
+        throwIfErrors(load);
         ServerDraft blank = new ServerDraft();
         blank.disabled = true;
         blank.checkedLikeTraffic = false;
-        blank.naming.first = List.of(new First.OfSystem(), new First.Later());
+        blank.naming.initAddresses = List.of(new InitAddress.Libc(), new InitAddress.Deferred());
         try {
             ServerDraft server =
                     new BackendDirectives(load)
@@ -83,32 +83,32 @@ final class AdditionParser implements RuntimeParser {
                                             .in(load.global().environment),
                                     blank);
             return build(load, draft(backend), server, id);
-        } catch (Refusal refusal) {
-            throw new RefusedChangeException(errors(load, refusal), refusal);
+        } catch (InvalidLineException invalid) {
+            throw new RefusedChangeException(errors(load, invalid), invalid);
         }
     }
 
     @Override
     public List<ServersFile.Entry> servers(String backend, String text, ToIntFunction<String> ids)
             throws RefusedChangeException {
-        Load load = newLoad();
+        LoadContext load = newLoad();
         ProxyDraft proxy = draft(backend);
         String path = Check.present(proxy.backend.serversFile, "servers-file").path();
         ServersFileReader reader = new ServersFileReader(load, new BackendDirectives(load));
         List<ServersFile.Entry> entries = new ArrayList<>();
-        for (ServersFileReader.Listed each : reader.read(path, text, proxy.backend.defaultOfFile)) {
+        for (ServersFileReader.ServerLine each : reader.read(path, text, proxy.backend.serversFileDefaults)) {
             int id = ids.applyAsInt(each.server().name);
             entries.add(new ServersFile.Entry(each.line(), build(load, proxy, each.server(), id)));
         }
-        refuseErrors(load);
+        throwIfErrors(load);
         return entries;
     }
 
-    private static Server build(Load load, ProxyDraft proxy, ServerDraft server, int id)
+    private static Server build(LoadContext load, ProxyDraft proxy, ServerDraft server, int id)
             throws RefusedChangeException {
-        new ServerCheckup(load, List.of(), proxy, new Findings(load.diagnostics()))
+        new ServerValidator(load, List.of(), proxy, new Findings(load.diagnostics()))
                 .checkAlone(server);
-        refuseErrors(load);
+        throwIfErrors(load);
         server.id = server.id == 0 ? id : server.id;
         return server.build(new Assembler(load).context(proxy.backend));
     }
@@ -124,17 +124,17 @@ final class AdditionParser implements RuntimeParser {
         Section section =
                 new Section(
                         SectionKind.BACKEND,
-                        word("backend"),
-                        word(name),
-                        word(from),
+                        token("backend"),
+                        token(name),
+                        token(from),
                         List.of(),
                         List.of());
         ProxyDraft proxy = new ProxyDraft(section, inherited);
         proxy.id = id;
         proxy.mode = mode == null ? proxy.mode : mode;
-        Load load = newLoad();
+        LoadContext load = newLoad();
         new Validator(load, List.of(proxy)).checkEach();
-        refuseErrors(load);
+        throwIfErrors(load);
         backends.put(name, proxy);
         return new Assembler(load).proxy(proxy);
     }
@@ -167,9 +167,9 @@ final class AdditionParser implements RuntimeParser {
     @Override
     public HttpAction.SetVariable variable(String name, String value, boolean format)
             throws RefusedChangeException {
-        Load load = newLoad();
-        Word word = word(value);
-        Line line = new Line(List.of(word), Statement.Modifier.NONE, load.diagnostics());
+        LoadContext load = newLoad();
+        ConfigToken token = token(value);
+        Line line = new Line(List.of(token), Statement.Modifier.NONE, load.diagnostics());
         Expressions expressions = load.expressions();
         try {
             VariableTarget target = CounterActions.target(line, name);
@@ -178,7 +178,7 @@ final class AdditionParser implements RuntimeParser {
                             ? new HttpAction.SetVariable(
                                     target,
                                     null,
-                                    expressions.format(line, word, UsePoint.CONFIGURATION))
+                                    expressions.format(line, token, UsePoint.CONFIGURATION))
                             : new HttpAction.SetVariable(
                                     target,
                                     expressions.expression(line, UsePoint.CONFIGURATION),
@@ -186,11 +186,11 @@ final class AdditionParser implements RuntimeParser {
             // Treat a warning as an error too: it means that the sample needs a connection, and
             // there is none.
             if (!load.diagnostics().isEmpty()) {
-                throw new RefusedChangeException(told(load.diagnostics().all().getFirst()));
+                throw new RefusedChangeException(render(load.diagnostics().all().getFirst()));
             }
             return variable;
-        } catch (Refusal refusal) {
-            throw new RefusedChangeException(errors(load, refusal).stripTrailing(), refusal);
+        } catch (InvalidLineException invalid) {
+            throw new RefusedChangeException(errors(load, invalid).stripTrailing(), invalid);
         }
     }
 
@@ -207,7 +207,7 @@ final class AdditionParser implements RuntimeParser {
     @Override
     public String text(String path) throws RefusedChangeException {
         return switch (files.read(path)) {
-            case FileResolver.Content.Octets(Bytes bytes) -> ServersFileReader.text(bytes);
+            case FileResolver.Content.Data(Bytes bytes) -> ServersFileReader.text(bytes);
             case FileResolver.Content.Unreadable(String reason) ->
                     throw new RefusedChangeException(
                             "cannot read '%s': %s".formatted(path, reason));
@@ -226,15 +226,15 @@ final class AdditionParser implements RuntimeParser {
         }
     }
 
-    private static Word word(String text) {
-        return new Word(text, false, COMMAND, text.length());
+    private static ConfigToken token(String text) {
+        return new ConfigToken(text, false, COMMAND, text.length());
     }
 
-    private Load newLoad() {
+    private LoadContext newLoad() {
         RelativeFiles relative = new RelativeFiles(new AssumedFiles(files));
-        relative.beginAt(loaded.paths().directory());
+        relative.setBaseDirectory(loaded.paths().directory());
         Diagnostics diagnostics = new Diagnostics();
-        return new Load(
+        return new LoadContext(
                 new Paths(relative),
                 loaded.options(),
                 diagnostics,
@@ -243,29 +243,29 @@ final class AdditionParser implements RuntimeParser {
                 loaded.shared());
     }
 
-    private static void refuseErrors(Load load) throws RefusedChangeException {
+    private static void throwIfErrors(LoadContext load) throws RefusedChangeException {
         if (load.diagnostics().hasErrors()) {
             throw new RefusedChangeException(errors(load));
         }
     }
 
-    private static String errors(Load load, Refusal refusal) {
-        Optional.ofNullable(refusal.diagnostic()).ifPresent(load.diagnostics()::add);
+    private static String errors(LoadContext load, InvalidLineException invalid) {
+        Optional.ofNullable(invalid.diagnostic()).ifPresent(load.diagnostics()::add);
         return errors(load);
     }
 
-    private static String errors(Load load) {
+    private static String errors(LoadContext load) {
         return load.diagnostics().all().stream()
                 .filter(each -> each.severity() == Severity.ERROR)
-                .map(each -> told(each) + "\n")
+                .map(each -> render(each) + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static String told(Diagnostic error) {
+    private static String render(Diagnostic error) {
         if (!error.position().file().equals(COMMAND.file())) {
             return error.render();
         }
-        return CommandWording.of(error);
+        return RuntimeErrorTranslator.of(error);
     }
 
     /** Resolver that assumes every file exists, because a certificate may exist only in memory ({@code new ssl cert}). The certificate loader performs the real check. */

@@ -1,14 +1,14 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.haproxy.value.Address;
 import io.aplomb.balancer.haproxy.value.Address.Family;
 import io.aplomb.balancer.haproxy.value.Address.Ports;
 import io.aplomb.balancer.haproxy.value.Address.Transport;
 import io.aplomb.balancer.haproxy.value.AddressParser;
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,41 +30,41 @@ final class Addresses {
 
     private Addresses() {}
 
-    static Address parse(Line line, Word word, Set<AddressParser.Rule> rules) throws Refusal {
-        return line.value(expanded(line, word), text -> AddressParser.parse(text, rules));
+    static Address parse(Line line, ConfigToken token, Set<AddressParser.Rule> rules) throws InvalidLineException {
+        return line.value(expanded(line, token), text -> AddressParser.parse(text, rules));
     }
 
     /** Expands environment variables, which need no double quotes in an address (manual 4.2, "bind" and "server"). */
-    private static Word expanded(Line line, Word word) {
+    private static ConfigToken expanded(Line line, ConfigToken token) {
         Map<String, String> environment = line.environment();
         if (environment == null) {
-            return word;
+            return token;
         }
         StringBuilder text = new StringBuilder();
-        Matcher variable = VARIABLE.matcher(word.text());
+        Matcher variable = VARIABLE.matcher(token.text());
         while (variable.find()) {
             String name = variable.group(variable.group(1) == null ? 2 : 1);
             if (!environment.containsKey(name)) {
                 line.advice(
-                        word,
+                        token,
                         "the variable '%s' is not set and expands to nothing".formatted(name),
                         "set it, or give a default: \"${%s-VALUE}\"".formatted(name));
             }
-            String value = Octets.encodeUtf8(environment.getOrDefault(name, ""));
+            String value = ByteStrings.encodeUtf8(environment.getOrDefault(name, ""));
             variable.appendReplacement(text, Matcher.quoteReplacement(value));
         }
-        return new Word(
-                variable.appendTail(text).toString(), word.quoted(), word.position(), word.width());
+        return new ConfigToken(
+                variable.appendTail(text).toString(), token.quoted(), token.position(), token.width());
     }
 
     /** Parses the address of a check, agent or source. */
-    static EndpointSpec plain(Line line, Word word) throws Refusal {
-        Address address = parse(line, word, AddressParser.PLAIN);
-        return usable(line, word, address).endpoint();
+    static EndpointSpec plain(Line line, ConfigToken token) throws InvalidLineException {
+        Address address = parse(line, token, AddressParser.PLAIN);
+        return usable(line, token, address).endpoint();
     }
 
     /** Resolves a host name with the system resolver. Returns the endpoint unchanged if that fails. */
-    static EndpointSpec resolved(Load load, EndpointSpec endpoint) {
+    static EndpointSpec resolved(LoadContext load, EndpointSpec endpoint) {
         if (endpoint instanceof EndpointSpec.Host(String name, int port)) {
             String address = load.paths().address(name);
             return address == null
@@ -75,54 +75,54 @@ final class Addresses {
     }
 
     /** Parses a peer's address. */
-    static EndpointSpec peer(Line line, Word word) throws Refusal {
-        Address address = parse(line, word, AddressParser.PEER);
-        return usable(line, word, address).endpoint();
+    static EndpointSpec peer(Line line, ConfigToken token) throws InvalidLineException {
+        Address address = parse(line, token, AddressParser.PEER);
+        return usable(line, token, address).endpoint();
     }
 
     /** Parses the address of a {@code log} line. */
-    static Address log(Line line, Word word) throws Refusal {
-        Address address = parse(line, word, AddressParser.LOG);
-        return usable(line, word, address);
+    static Address log(Line line, ConfigToken token) throws InvalidLineException {
+        Address address = parse(line, token, AddressParser.LOG);
+        return usable(line, token, address);
     }
 
     /** Parses the address of a {@code server} line, whose port may be missing or relative. */
-    static Address server(Line line, Word word) throws Refusal {
-        Address address = parse(line, withoutPath(line, word), AddressParser.SERVER);
-        return usable(line, word, address);
+    static Address server(Line line, ConfigToken token) throws InvalidLineException {
+        Address address = parse(line, withoutPath(line, token), AddressParser.SERVER);
+        return usable(line, token, address);
     }
 
     /** Removes a path after the port, with a warning. HAProxy 2.6 reads the port's digits and ignores the rest. */
-    private static Word withoutPath(Line line, Word word) {
-        Matcher parts = WITH_PATH.matcher(word.text());
+    private static ConfigToken withoutPath(Line line, ConfigToken token) {
+        Matcher parts = WITH_PATH.matcher(token.text());
         if (!parts.matches()) {
-            return word;
+            return token;
         }
         line.warning(
-                word,
+                token,
                 "'%s' has no effect: a server's address has no path".formatted(parts.group(2)),
                 "to change the path of requests, write: http-request set-path");
-        return new Word(parts.group(1), word.quoted(), word.position(), word.width());
+        return new ConfigToken(parts.group(1), token.quoted(), token.position(), token.width());
     }
 
     /** Parses the addresses of a {@code bind} line: a list in which each has a port or a port range. */
-    static List<EndpointSpec> listening(Line line, Word word, @Nullable String unixPrefix)
-            throws Refusal {
-        return listening(line, word, AddressParser.BIND, unixPrefix);
+    static List<EndpointSpec> listening(Line line, ConfigToken token, @Nullable String unixPrefix)
+            throws InvalidLineException {
+        return listening(line, token, AddressParser.BIND, unixPrefix);
     }
 
     static List<EndpointSpec> listening(
-            Line line, Word word, Set<AddressParser.Rule> rules, @Nullable String unixPrefix)
-            throws Refusal {
+            Line line, ConfigToken token, Set<AddressParser.Rule> rules, @Nullable String unixPrefix)
+            throws InvalidLineException {
         List<EndpointSpec> endpoints = new ArrayList<>();
         List<Address> addresses =
-                line.value(expanded(line, word), text -> AddressParser.parseList(text, rules));
+                line.value(expanded(line, token), text -> AddressParser.parseList(text, rules));
         for (Address address : addresses) {
-            EndpointSpec endpoint = usable(line, word, address).endpoint();
+            EndpointSpec endpoint = usable(line, token, address).endpoint();
             if (endpoint instanceof EndpointSpec.Unix(String path) && unixPrefix != null) {
-                endpoints.add(new EndpointSpec.Unix(Octets.decodeUtf8(unixPrefix) + path));
+                endpoints.add(new EndpointSpec.Unix(ByteStrings.decodeUtf8(unixPrefix) + path));
             } else if (address.ports() == Ports.RANGE) {
-                range(line, word, address, endpoints);
+                range(line, token, address, endpoints);
             } else {
                 endpoints.add(endpoint);
             }
@@ -130,8 +130,8 @@ final class Addresses {
         return endpoints;
     }
 
-    private static void range(Line line, Word word, Address address, List<EndpointSpec> endpoints)
-            throws Refusal {
+    private static void range(Line line, ConfigToken token, Address address, List<EndpointSpec> endpoints)
+            throws InvalidLineException {
         int first =
                 switch (address.endpoint()) {
                     case EndpointSpec.Inet inet -> inet.port();
@@ -142,7 +142,7 @@ final class Addresses {
                             address.lastPort();
                 };
         if (address.lastPort() - first >= MAX_RANGE_PORTS) {
-            throw line.error(word, "the range has more than %d ports".formatted(MAX_RANGE_PORTS));
+            throw line.error(token, "the range has more than %d ports".formatted(MAX_RANGE_PORTS));
         }
         for (int port = first; port <= address.lastPort(); port++) {
             endpoints.add(withPort(address.endpoint(), port));
@@ -159,13 +159,13 @@ final class Addresses {
         };
     }
 
-    private static Address usable(Line line, Word word, Address address) throws Refusal {
+    private static Address usable(Line line, ConfigToken token, Address address) throws InvalidLineException {
         if (address.transport() == Transport.QUIC) {
             throw line.error(
-                    word, "QUIC is not available", "listen with TCP: write the address alone");
+                    token, "QUIC is not available", "listen with TCP: write the address alone");
         }
         if (address.family() == Family.SOCKET_PAIR) {
-            throw line.error(word, "'sockpair@' is not available", "use fd@N or unix@PATH");
+            throw line.error(token, "'sockpair@' is not available", "use fd@N or unix@PATH");
         }
         return address;
     }

@@ -25,7 +25,7 @@ import io.aplomb.balancer.model.StatsSocket;
 import io.aplomb.balancer.model.StickRule;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.UniqueId;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,12 +40,12 @@ import org.jspecify.annotations.Nullable;
 /** Builder that converts validated drafts into the immutable model. */
 final class Assembler {
 
-    private final Load load;
+    private final LoadContext load;
 
     /** Tables in which stick rules store servers. */
     private final Set<String> serverTables = new HashSet<>();
 
-    Assembler(Load load) {
+    Assembler(LoadContext load) {
         this.load = load;
     }
 
@@ -53,13 +53,13 @@ final class Assembler {
             List<ProxyDraft> drafts, Map<String, String> environment, RuntimeParser parser) {
         Set<Integer> taken = new HashSet<>();
         drafts.forEach(draft -> taken.add(draft.id));
-        drafts.forEach(draft -> noteServerTables(draft.backend.stickRules));
+        drafts.forEach(draft -> collectServerTables(draft.backend.stickRules));
         List<Proxy> proxies = new ArrayList<>();
         // In HAProxy, the runtime sockets form a frontend, which takes the first ID.
         int next = load.global().statsSockets.isEmpty() ? 1 : 2;
         for (ProxyDraft draft : drafts) {
             if (draft.id == 0) {
-                next = free(taken, next);
+                next = nextFreeId(taken, next);
                 draft.id = next;
             }
             next++;
@@ -94,7 +94,7 @@ final class Assembler {
         return all;
     }
 
-    private void noteServerTables(List<StickRule> rules) {
+    private void collectServerTables(List<StickRule> rules) {
         for (StickRule rule : rules) {
             if (rule.kind() != StickRule.Kind.MATCH) {
                 serverTables.add(rule.table());
@@ -103,7 +103,7 @@ final class Assembler {
     }
 
     private StickTableSpec table(StickTableSpec spec) {
-        return serverTables.contains(spec.name()) ? spec.rememberingServers() : spec;
+        return serverTables.contains(spec.name()) ? spec.withServerStores() : spec;
     }
 
     private Map<String, PeersSection> peers() {
@@ -125,7 +125,7 @@ final class Assembler {
     }
 
     /** Reserves and returns the first free ID at or after {@code from}. As in HAProxy, a line with an explicit {@code id} also consumes a number. */
-    private static int free(Set<Integer> taken, int from) {
+    private static int nextFreeId(Set<Integer> taken, int from) {
         int number = from;
         while (!taken.add(number)) {
             number++;
@@ -242,8 +242,8 @@ final class Assembler {
                         target.sampling());
     }
 
-    private @Nullable LogFormat format(@Nullable Word word) {
-        return word == null ? null : load.expressions().logFormat(word);
+    private @Nullable LogFormat format(@Nullable ConfigToken token) {
+        return token == null ? null : load.expressions().logFormat(token);
     }
 
     private Proxy.FrontendPart frontend(ProxyDraft draft) {
@@ -267,7 +267,7 @@ final class Assembler {
     }
 
     private @Nullable UniqueId uniqueId(FrontendDraft frontend) {
-        Word format = frontend.uniqueIdFormat;
+        ConfigToken format = frontend.uniqueIdFormat;
         return format == null
                 ? null
                 : new UniqueId(load.expressions().uniqueId(format), frontend.uniqueIdHeader);
@@ -281,11 +281,11 @@ final class Assembler {
         int next = 1;
         for (BindDraft draft : frontend.binds) {
             for (EndpointSpec endpoint : draft.endpoints) {
-                boolean given = draft.id > 0 && draft.endpoints.size() == 1;
-                if (!given) {
-                    next = free(taken, next);
+                boolean explicit = draft.id > 0 && draft.endpoints.size() == 1;
+                if (!explicit) {
+                    next = nextFreeId(taken, next);
                 }
-                binds.add(draft.build(endpoint, given ? draft.id : next, load.global(), frontend));
+                binds.add(draft.build(endpoint, explicit ? draft.id : next, load.global(), frontend));
                 next++;
             }
         }
@@ -338,8 +338,8 @@ final class Assembler {
 
     /** Returns the reuse policy. FastCGI defaults to {@code always}, because an idle connection occupies an application worker. */
     private static HttpReuse reuse(BackendDraft backend) {
-        HttpReuse usual = backend.fastCgiApp == null ? HttpReuse.SAFE : HttpReuse.ALWAYS;
-        return backend.httpReuse == null ? usual : backend.httpReuse;
+        HttpReuse defaultPolicy = backend.fastCgiApp == null ? HttpReuse.SAFE : HttpReuse.ALWAYS;
+        return backend.httpReuse == null ? defaultPolicy : backend.httpReuse;
     }
 
     private static @Nullable EndpointSpec listener(FrontendDraft frontend) {
@@ -371,7 +371,7 @@ final class Assembler {
         int next = 1;
         for (ServerDraft draft : backend.servers) {
             if (draft.id == 0) {
-                next = free(taken, next);
+                next = nextFreeId(taken, next);
                 draft.id = next;
             }
             next++;

@@ -8,8 +8,8 @@ import io.aplomb.balancer.model.BackendPart.HttpReuse;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.model.UseServer;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +18,7 @@ import java.util.Set;
 /** Handlers for the directives that declare servers and control their connections (manual 4.2). */
 final class BackendDirectives {
 
-    private static final List<String> RETRY_WORDS =
+    private static final List<String> RETRY_KEYWORDS =
             List.of(
                     "none",
                     "conn-failure",
@@ -55,9 +55,9 @@ final class BackendDirectives {
     private static final int MAX_TEMPLATE_SERVERS = 4_096;
 
     private final ServerParameters parameters;
-    private final Load load;
+    private final LoadContext load;
 
-    BackendDirectives(Load load) {
+    BackendDirectives(LoadContext load) {
         this.load = load;
         this.parameters = new ServerParameters(load);
     }
@@ -92,7 +92,7 @@ final class BackendDirectives {
                 });
     }
 
-    private void server(Line line, ProxyDraft proxy) throws Refusal {
+    private void server(Line line, ProxyDraft proxy) throws InvalidLineException {
         ServerDraft server = readServer(line, proxy.backend.defaultServer);
         List<ServerDraft> servers = proxy.backend.servers;
         // HAProxy allows duplicate names with distinct IDs, but here reloads and commands identify
@@ -100,7 +100,7 @@ final class BackendDirectives {
         if (servers.stream().anyMatch(other -> other.idForced && other.name.equals(server.name))) {
             String name = server.name + "-" + (server.idForced ? server.id : servers.size() + 1);
             line.warning(
-                    line.words().get(1),
+                    line.tokens().get(1),
                     "duplicate server '%s': this one is renamed to '%s'"
                             .formatted(server.name, name),
                     "give it another name");
@@ -110,9 +110,9 @@ final class BackendDirectives {
     }
 
     /** Parses a server's name, address and parameters. */
-    ServerDraft readServer(Line line, ServerDraft defaults) throws Refusal {
-        Word name = line.take("a name");
-        Word address = line.take("an address such as 192.168.1.10:80");
+    ServerDraft readServer(Line line, ServerDraft defaults) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
+        ConfigToken address = line.take("an address such as 192.168.1.10:80");
         ServerDraft server = defaults.copy();
         server.id = 0;
         named(server, name, name.text());
@@ -121,31 +121,31 @@ final class BackendDirectives {
         return server;
     }
 
-    private static void named(ServerDraft server, Word at, String name) {
+    private static void named(ServerDraft server, ConfigToken at, String name) {
         server.name = name;
         server.nameAt = at;
         server.position = at.position();
     }
 
-    private void address(Line line, ServerDraft server, Word word) throws Refusal {
-        Address address = Addresses.server(line, word);
+    private void address(Line line, ServerDraft server, ConfigToken token) throws InvalidLineException {
+        Address address = Addresses.server(line, token);
         boolean inet =
                 address.endpoint() instanceof EndpointSpec.Inet
                         || address.endpoint() instanceof EndpointSpec.Host;
-        server.endpoint = Jail.server(load, address.endpoint());
-        server.addressAt = word;
+        server.endpoint = ChrootPaths.server(load, address.endpoint());
+        server.addressAt = token;
         server.usesClientPort = inet && address.ports() != Address.Ports.ONE;
         server.portOffset = address.offset();
     }
 
-    private void template(Line line, ProxyDraft proxy) throws Refusal {
-        Word prefix = line.take("a name prefix");
-        Word count = line.take("a number or range of servers");
+    private void template(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken prefix = line.take("a name prefix");
+        ConfigToken count = line.take("a number or range of servers");
         int dash = count.text().indexOf('-');
         String firstText = dash < 0 ? "1" : count.text().substring(0, dash);
         String lastText = count.text().substring(dash + 1);
-        int first = Numbers.integer(firstText, 0, Integer.MAX_VALUE);
-        int last = Numbers.integer(lastText, 0, Integer.MAX_VALUE);
+        int first = BoundedIntegers.integer(firstText, 0, Integer.MAX_VALUE);
+        int last = BoundedIntegers.integer(lastText, 0, Integer.MAX_VALUE);
         if (first < 0 || last < first || last - first >= MAX_TEMPLATE_SERVERS) {
             throw line.error(
                     count,
@@ -170,37 +170,37 @@ final class BackendDirectives {
         }
     }
 
-    private static void retryOn(Line line, ProxyDraft proxy) throws Refusal {
+    private static void retryOn(Line line, ProxyDraft proxy) throws InvalidLineException {
         Set<RetryCondition> conditions = EnumSet.noneOf(RetryCondition.class);
         if (!line.hasNext()) {
             throw line.missing("conditions such as conn-failure");
         }
         while (line.hasNext()) {
-            String word = line.oneOf("retry condition", RETRY_WORDS);
-            switch (word) {
+            String token = line.oneOf("retry condition", RETRY_KEYWORDS);
+            switch (token) {
                 case "none" -> conditions.clear();
                 case "all-retryable-errors" -> conditions.addAll(ALL_RETRYABLE);
                 case "0rtt-rejected" -> conditions.add(RetryCondition.ZERO_RTT_REJECTED);
-                default -> conditions.add(condition(word));
+                default -> conditions.add(condition(token));
             }
         }
         proxy.backend.retryOn = conditions;
     }
 
-    private static RetryCondition condition(String word) {
-        return Character.isDigit(word.charAt(0))
-                ? RetryCondition.valueOf("RESPONSE_" + word)
-                : RetryCondition.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    private static RetryCondition condition(String token) {
+        return Character.isDigit(token.charAt(0))
+                ? RetryCondition.valueOf("RESPONSE_" + token)
+                : RetryCondition.valueOf(token.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
-    private static void reuse(Line line, ProxyDraft proxy) throws Refusal {
-        String word = line.oneOf("mode", List.of("never", "safe", "aggressive", "always"));
+    private static void reuse(Line line, ProxyDraft proxy) throws InvalidLineException {
+        String token = line.oneOf("mode", List.of("never", "safe", "aggressive", "always"));
         line.end();
-        proxy.backend.httpReuse = HttpReuse.valueOf(word.toUpperCase(Locale.ROOT));
+        proxy.backend.httpReuse = HttpReuse.valueOf(token.toUpperCase(Locale.ROOT));
     }
 
-    private void useServer(Line line, ProxyDraft proxy) throws Refusal {
-        Word name = line.take("a server name");
+    private void useServer(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken name = line.take("a server name");
         LogFormat format = load.expressions().format(line, name, UsePoint.SERVER_CHOICE);
         Condition condition =
                 load.expressions().optionalCondition(line, proxy, UsePoint.SERVER_CHOICE);

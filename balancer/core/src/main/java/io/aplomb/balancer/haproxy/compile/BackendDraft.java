@@ -5,14 +5,14 @@ import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.ConnectOptions;
 import io.aplomb.balancer.model.CookiePersistence;
 import io.aplomb.balancer.model.HashType;
-import io.aplomb.balancer.model.Holding;
+import io.aplomb.balancer.model.HoldLimits;
 import io.aplomb.balancer.model.PersistRule;
 import io.aplomb.balancer.model.Resilience;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.model.ServersFile;
 import io.aplomb.balancer.model.StickRule;
 import io.aplomb.balancer.model.UseServer;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class BackendDraft {
     HashType hashType = HashType.DEFAULT;
     final List<ServerDraft> servers = new ArrayList<>();
     final List<UseServer> useServers = new ArrayList<>();
-    final List<Word> namedServers = new ArrayList<>();
+    final List<ConfigToken> namedServers = new ArrayList<>();
     @Nullable CookiePersistence cookie;
     boolean dynamicCookie;
     @Nullable String dynamicCookieKey;
@@ -55,10 +55,10 @@ final class BackendDraft {
     @Nullable ServersFile serversFile;
 
     /** The {@code default-server} settings at the {@code servers-file} line. */
-    ServerDraft defaultOfFile = new ServerDraft();
+    ServerDraft serversFileDefaults = new ServerDraft();
 
     /** The token that names the {@code fcgi-app} section. */
-    @Nullable Word fastCgiApp;
+    @Nullable ConfigToken fastCgiApp;
 
     /** The target of requests that no cookie routes elsewhere; null if servers are load-balanced. */
     @Nullable ServerDraft dispatch;
@@ -66,16 +66,16 @@ final class BackendDraft {
     boolean transparent;
 
     /** Whether {@code balance} is set, which disables {@code dispatch} and {@code option transparent}. */
-    boolean balanceGiven;
+    boolean explicitBalance;
 
-    @Nullable Holding hold;
+    @Nullable HoldLimits hold;
     ConnectOptions.@Nullable Source source;
     SocketDraft sockets = new SocketDraft();
     ServerDraft defaultServer = new ServerDraft();
 
     /** Returns the single target of all requests that do not stick to a server, or null. */
     @Nullable ServerDraft onlyTarget() {
-        if (balanceGiven) {
+        if (explicitBalance) {
             return null;
         }
         return dispatch == null && transparent ? DispatchDirectives.transparent() : dispatch;
@@ -91,7 +91,7 @@ final class BackendDraft {
     BackendDraft copy() {
         BackendDraft copy = new BackendDraft();
         copy.balance = balance;
-        copy.balanceGiven = balanceGiven;
+        copy.explicitBalance = explicitBalance;
         copy.transparent = transparent;
         copy.hashType = hashType;
         copy.cookie = cookie;

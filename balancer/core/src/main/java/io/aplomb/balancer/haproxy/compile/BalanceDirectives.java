@@ -4,8 +4,8 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.HashType;
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.http.FieldName;
 import java.util.List;
 import java.util.Locale;
@@ -42,9 +42,9 @@ final class BalanceDirectives {
     private static final int MAX_LENGTH = 1_000_000;
     private static final int DEFAULT_DRAWS = 2;
 
-    private final Load load;
+    private final LoadContext load;
 
-    BalanceDirectives(Load load) {
+    BalanceDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -57,22 +57,22 @@ final class BalanceDirectives {
                 "balance",
                 (line, proxy) -> {
                     proxy.backend.balance = balance(line);
-                    proxy.backend.balanceGiven = true;
+                    proxy.backend.explicitBalance = true;
                     line.ignoreRest();
                 });
         registry.on("hash-type", BalanceDirectives::hashType);
         registry.on("hash-balance-factor", BalanceDirectives::balanceFactor);
     }
 
-    private Balance balance(Line line) throws Refusal {
+    private Balance balance(Line line) throws InvalidLineException {
         if (!line.hasNext()) {
             return new Balance.RoundRobin();
         }
-        Word word = line.take("an algorithm such as roundrobin");
-        String text = word.text();
+        ConfigToken token = line.take("an algorithm such as roundrobin");
+        String text = token.text();
         int open = text.indexOf('(');
         if (open > 0 && !text.endsWith(")")) {
-            throw line.error(word, "missing ')' in '%s'".formatted(text));
+            throw line.error(token, "missing ')' in '%s'".formatted(text));
         }
         String name = open > 0 ? text.substring(0, open) : text;
         String argument = open > 0 ? text.substring(open + 1, text.length() - 1) : "";
@@ -82,14 +82,14 @@ final class BalanceDirectives {
             case "static-rr" -> new Balance.StaticRoundRobin();
             case "leastconn" -> new Balance.LeastConnections();
             case "least-time" -> new Balance.LeastTime();
-            case "load-header" -> loadHeader(line, word, argument);
+            case "load-header" -> loadHeader(line, token, argument);
             case "first" -> new Balance.First();
             case "source" -> new Balance.Source();
             case "ip-hash" -> new Balance.AddressHash();
             case "uri" -> uri(line);
             case "url_param" -> urlParameter(line);
-            case "hdr" -> header(line, word, argument);
-            case "random" -> new Balance.Random(draws(line, word, argument));
+            case "hdr" -> header(line, token, argument);
+            case "random" -> new Balance.Random(draws(line, token, argument));
             case "rdp-cookie" -> new Balance.RdpCookie(argument.isEmpty() ? "mstshash" : argument);
             case "hash" -> new Balance.Hash(load.expressions().expression(line, UsePoint.REQUEST));
             case "destination", "dh" -> new Balance.Destination();
@@ -97,41 +97,41 @@ final class BalanceDirectives {
             case "lblcr" -> new Balance.Lblcr();
             case "sed" -> new Balance.ShortestExpectedDelay();
             case "nq" -> new Balance.NeverQueue();
-            default -> throw line.unknown(word, "balance algorithm", ALGORITHMS);
+            default -> throw line.unknown(token, "balance algorithm", ALGORITHMS);
         };
     }
 
-    private static Balance loadHeader(Line line, Word word, String name) throws Refusal {
+    private static Balance loadHeader(Line line, ConfigToken token, String name) throws InvalidLineException {
         if (name.isEmpty() || !FieldName.isValid(name)) {
             throw line.error(
-                    word,
+                    token,
                     "'load-header' needs a header name",
                     "write: balance load-header(X-Load)");
         }
         return new Balance.LoadHeader(name);
     }
 
-    private static Balance uri(Line line) throws Refusal {
+    private static Balance uri(Line line) throws InvalidLineException {
         boolean whole = false;
         boolean pathOnly = false;
         int length = 0;
         int depth = 0;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "whole" -> whole = true;
                 case "path-only" -> pathOnly = true;
                 case "len" -> length = line.integer("a length", 1, MAX_LENGTH);
                 case "depth" -> depth = line.integer("a depth", 1, MAX_LENGTH);
                 default ->
                         throw line.unknown(
-                                word, "parameter", List.of("whole", "path-only", "len", "depth"));
+                                token, "parameter", List.of("whole", "path-only", "len", "depth"));
             }
         }
         return new Balance.Uri(whole, pathOnly, length, depth);
     }
 
-    private static Balance urlParameter(Line line) throws Refusal {
+    private static Balance urlParameter(Line line) throws InvalidLineException {
         String name = line.text("a parameter name");
         boolean checkPost = line.takeIf("check_post");
         if (checkPost && line.hasNext()) {
@@ -141,20 +141,20 @@ final class BalanceDirectives {
         return new Balance.UrlParameter(name, checkPost);
     }
 
-    private static Balance header(Line line, Word word, String name) throws Refusal {
+    private static Balance header(Line line, ConfigToken token, String name) throws InvalidLineException {
         if (name.isEmpty()) {
-            throw line.error(word, "'hdr' needs a header name", "write: balance hdr(User-Agent)");
+            throw line.error(token, "'hdr' needs a header name", "write: balance hdr(User-Agent)");
         }
         return new Balance.Header(name, line.takeIf("use_domain_only"));
     }
 
-    private static int draws(Line line, Word word, String argument) throws Refusal {
+    private static int draws(Line line, ConfigToken token, String argument) throws InvalidLineException {
         if (argument.isEmpty()) {
             return DEFAULT_DRAWS;
         }
-        int draws = Numbers.integer(argument, 1, MAX_DRAWS);
-        if (draws == Numbers.NONE) {
-            throw line.error(word, "'%s' is not a number of draws".formatted(argument));
+        int draws = BoundedIntegers.integer(argument, 1, MAX_DRAWS);
+        if (draws == BoundedIntegers.NONE) {
+            throw line.error(token, "'%s' is not a number of draws".formatted(argument));
         }
         return draws;
     }
@@ -166,7 +166,7 @@ final class BalanceDirectives {
                     "memcached", HashType.Method.MEMCACHED,
                     "ketama", HashType.Method.KETAMA);
 
-    private static void hashType(Line line, ProxyDraft proxy) throws Refusal {
+    private static void hashType(Line line, ProxyDraft proxy) throws InvalidLineException {
         String method = line.oneOf("hash method", METHODS.keySet());
         HashType.Function function = HashType.Function.SDBM;
         // Without an explicit function, keep the behaviour from before the function was
@@ -189,13 +189,13 @@ final class BalanceDirectives {
                         proxy.backend.hashType.balanceFactorPercent());
     }
 
-    private static void balanceFactor(Line line, ProxyDraft proxy) throws Refusal {
-        Word word = line.take("a percentage");
+    private static void balanceFactor(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken token = line.take("a percentage");
         line.unread();
         int factor = line.integer("a percentage", 0, MAX_LENGTH);
         line.end();
         if (factor != 0 && factor <= 100) {
-            throw line.error(word, "the factor must be 0 or more than 100");
+            throw line.error(token, "the factor must be 0 or more than 100");
         }
         HashType type = proxy.backend.hashType;
         proxy.backend.hashType =

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class BindCheck {
                             && address != null
                             && port != 0;
             Taken own = inet ? taken.get(server.endpoint.text()) : null;
-            Word at = server.addressAt;
+            ConfigToken at = server.addressAt;
             if (own != null && at != null) {
                 findings.advice(
                         at,
@@ -77,7 +77,7 @@ final class BindCheck {
     }
 
     private void ids(ProxyDraft proxy) {
-        Map<Integer, Word> ids = new HashMap<>();
+        Map<Integer, ConfigToken> ids = new HashMap<>();
         for (BindDraft bind : proxy.frontend.binds) {
             if (bind.id != 0 && ids.putIfAbsent(bind.id, bind.addressAt) != null) {
                 findings.error(

@@ -5,7 +5,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.SocketAccess;
 import io.aplomb.balancer.model.StatsSocket;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Mutable state of a {@code bind} line being parsed. One line may open several sockets. */
 final class BindDraft {
 
-    final Word addressAt;
+    final ConfigToken addressAt;
     final List<EndpointSpec> endpoints;
     int id;
     @Nullable String name;
@@ -45,7 +45,7 @@ final class BindDraft {
     boolean exposesListeners;
     StatsSocket.SeverityOutput severityOutput = StatsSocket.SeverityOutput.NONE;
 
-    BindDraft(Word addressAt, List<EndpointSpec> endpoints, GlobalDraft global) {
+    BindDraft(ConfigToken addressAt, List<EndpointSpec> endpoints, GlobalDraft global) {
         this.addressAt = addressAt;
         this.endpoints = List.copyOf(endpoints);
         unixMode = global.unixBindMode;

@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.haproxy.value.AddressParser;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.StatsSocket;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -15,10 +15,10 @@ final class BindParameters {
 
     private static final int MAX_CONNECTIONS = 10_000_000;
 
-    private final Load load;
+    private final LoadContext load;
     private final Registry<BindDraft> registry = new Registry<>();
 
-    BindParameters(Load load) {
+    BindParameters(LoadContext load) {
         this.load = load;
         socket();
         unixSocket();
@@ -31,34 +31,34 @@ final class BindParameters {
     }
 
     /** Reads the addresses and parameters of a line. */
-    BindDraft read(Line line) throws Refusal {
-        Word address = line.take("an address such as *:80");
-        BindDraft bind = started(line, address);
+    BindDraft read(Line line) throws InvalidLineException {
+        ConfigToken address = line.take("an address such as *:80");
+        BindDraft bind = ofAddresses(line, address);
         parameters(line, bind);
         return bind;
     }
 
     /** Creates a draft from the addresses alone. */
-    BindDraft started(Line line, Word address) throws Refusal {
+    BindDraft ofAddresses(Line line, ConfigToken address) throws InvalidLineException {
         List<EndpointSpec> endpoints =
                 Addresses.listening(line, address, load.global().unixBindPrefix);
         return new BindDraft(address, endpoints, load.global());
     }
 
     /** Creates a draft from UDP addresses. */
-    BindDraft ofDatagrams(Line line, Word address) throws Refusal {
+    BindDraft ofDatagrams(Line line, ConfigToken address) throws InvalidLineException {
         return new BindDraft(
                 address,
                 Addresses.listening(line, address, AddressParser.DATAGRAM_BIND, null),
                 load.global());
     }
 
-    void parameters(Line line, BindDraft bind) throws Refusal {
+    void parameters(Line line, BindDraft bind) throws InvalidLineException {
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            Handler<BindDraft> handler = registry.named(word.text());
+            ConfigToken token = line.take("a parameter");
+            Handler<BindDraft> handler = registry.named(token.text());
             if (handler == null) {
-                OtherOptions.skip(line, word, Scope.BIND, registry.keywords());
+                OtherOptions.skip(line, token, Scope.BIND, registry.keywords());
                 continue;
             }
             handler.read(line, bind);
@@ -121,7 +121,7 @@ final class BindParameters {
                 });
     }
 
-    private static int number(Line line) throws Refusal {
+    private static int number(Line line) throws InvalidLineException {
         return line.integer("a number", 0, Integer.MAX_VALUE);
     }
 }

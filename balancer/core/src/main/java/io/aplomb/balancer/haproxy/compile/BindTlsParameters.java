@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.TlsServer;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -10,9 +10,9 @@ import java.util.Locale;
 /** Handlers for the TLS parameters of a {@code bind} line (manual 5.1). */
 final class BindTlsParameters {
 
-    private final Load load;
+    private final LoadContext load;
 
-    BindTlsParameters(Load load) {
+    BindTlsParameters(LoadContext load) {
         this.load = load;
     }
 
@@ -50,7 +50,7 @@ final class BindTlsParameters {
         versions(registry);
     }
 
-    static Bind.Protocol protocol(Line line, String... allowed) throws Refusal {
+    static Bind.Protocol protocol(Line line, String... allowed) throws InvalidLineException {
         return switch (line.oneOf("protocol", List.of(allowed))) {
             case "h1" -> Bind.Protocol.HTTP_1;
             case "h2" -> Bind.Protocol.HTTP_2;
@@ -109,7 +109,7 @@ final class BindTlsParameters {
                                 load.paths().file(line, load.global().caBase, "a revocation list"));
     }
 
-    private static List<Integer> errors(Line line) throws Refusal {
+    private static List<Integer> errors(Line line) throws InvalidLineException {
         String text = line.text("'all' or numbers of errors");
         if (text.equals("all")) {
             return List.of(TlsServer.ClientVerification.ALL_ERRORS);
@@ -124,7 +124,7 @@ final class BindTlsParameters {
     }
 
     /** Parses the argument of {@code crt}: a file, a directory, a bundle, a {@code crt-store} name or a certificate that ACME will provide. */
-    private List<String> certificates(Line line) throws Refusal {
+    private List<String> certificates(Line line) throws InvalidLineException {
         String base = load.global().crtBase;
         String stored = load.shared().storedCertificates.get(line.peek());
         String path = stored == null ? load.paths().resolved(base, line.peek()) : stored;

@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.CacheSection;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +19,11 @@ final class CacheReader {
     /** The default maximum object size is the cache size divided by this. */
     private static final int OBJECT_DIVISOR = 256;
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
-    CacheReader(Load load, Directives directives) {
+    CacheReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on(
@@ -48,8 +48,8 @@ final class CacheReader {
     }
 
     /** Consumes the name of a cache, which must exist. */
-    static String name(Line line, Load load) throws Refusal {
-        Word name = line.take("the name of a cache section");
+    static String name(Line line, LoadContext load) throws InvalidLineException {
+        ConfigToken name = line.take("the name of a cache section");
         Set<String> known = load.shared().caches.keySet();
         if (known.isEmpty()) {
             throw line.error(
@@ -93,11 +93,11 @@ final class CacheReader {
                         draft.maxAgeSeconds,
                         draft.vary,
                         draft.variants);
-        directives.unique(section, load.shared().caches.put(section.name(), cache) != null);
+        directives.checkUnique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
     /** Parses seconds. HAProxy ignores any unit, which is harmless only for "s", so only that is accepted. */
-    private static int seconds(Line line) throws Refusal {
+    private static int seconds(Line line) throws InvalidLineException {
         return line.value(
                 line.take("a number of seconds"),
                 text ->
@@ -109,7 +109,7 @@ final class CacheReader {
     private static final class Draft {
         private int megabytes;
         private int objectBytes;
-        private @Nullable Word objectBytesAt;
+        private @Nullable ConfigToken objectBytesAt;
         private int maxAgeSeconds = 60;
         private boolean vary;
         private int variants = 10;

@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.balancer.model.CertificateSearch.Extra;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ final class CertificateSearchDraft {
             List.of("none", "all", "bundle", "sctl", "ocsp", "issuer", "key");
 
     private final Set<Extra> extras = EnumSet.allOf(Extra.class);
-    private final List<String> issuerFolders = new ArrayList<>();
+    private final List<String> issuerDirectories = new ArrayList<>();
     private final Map<String, String> keyFiles = new HashMap<>();
     private boolean dropsExtension;
     private boolean skipsRoots;
@@ -38,10 +38,10 @@ final class CertificateSearchDraft {
                                 line.text("a certificate"), line.text("the file of its key")));
         registry.on(
                 "issuers-chain-path",
-                (line, global) -> global.certificates.issuerFolders.add(line.text("a directory")));
+                (line, global) -> global.certificates.issuerDirectories.add(line.text("a directory")));
     }
 
-    private void readExtras(Line line) throws Refusal {
+    private void readExtras(Line line) throws InvalidLineException {
         extras.clear();
         do {
             String kind = line.oneOf("kind of file", KINDS);
@@ -63,7 +63,7 @@ final class CertificateSearchDraft {
                 caBase,
                 List.copyOf(extras),
                 dropsExtension,
-                issuerFolders,
+                issuerDirectories,
                 skipsRoots,
                 keyFiles);
     }

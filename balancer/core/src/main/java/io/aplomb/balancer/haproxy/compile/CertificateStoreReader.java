@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeCertificate;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Reader for {@code crt-store} sections and for {@code ssl-f-use} lines, which take the same parameters (HAProxy 3.2 manual, section 12.7). */
 final class CertificateStoreReader {
 
-    private final Load load;
+    private final LoadContext load;
     private final Registry<Draft> registry = new Registry<>();
 
-    CertificateStoreReader(Load load) {
+    CertificateStoreReader(LoadContext load) {
         this.load = load;
         registry.on("crt-base", (line, draft) -> draft.base = line.text("a directory"));
         registry.on("load", (line, draft) -> certificate(line, draft.base, "@" + draft.name));
@@ -36,22 +36,22 @@ final class CertificateStoreReader {
     }
 
     /** Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}. @param store the prefix under which {@code crt} refers to it, as in {@code @store/alias} @return the file path */
-    String certificate(Line line, @Nullable String base, String store) throws Refusal {
-        Word file = null;
-        Word alias = null;
-        Word authority = null;
-        Word domains = null;
+    String certificate(Line line, @Nullable String base, String store) throws InvalidLineException {
+        ConfigToken file = null;
+        ConfigToken alias = null;
+        ConfigToken authority = null;
+        ConfigToken domains = null;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "crt" -> file = line.take("a certificate");
                 case "alias" -> alias = line.take("a name");
                 case "acme" -> authority = line.take("the name of an acme section");
                 case "domains" -> domains = line.take("names such as www.example.org,example.org");
                 default ->
                         throw line.error(
-                                word,
-                                "unsupported parameter '%s'".formatted(word.text()),
+                                token,
+                                "unsupported parameter '%s'".formatted(token.text()),
                                 "expected crt, alias, acme or domains; put the key in the"
  + " certificate's file or next to it as FILE.key");
             }
@@ -63,8 +63,8 @@ final class CertificateStoreReader {
         if (authority == null) {
             load.paths().check(line, file, path, "a certificate");
         } else {
-            AcmeCertificate wanted = wanted(line, path, authority, domains);
-            load.shared().acmeCertificates.put(path, wanted);
+            AcmeCertificate requested = acmeCertificate(line, path, authority, domains);
+            load.shared().acmeCertificates.put(path, requested);
         }
         load.shared().storedCertificates.put(store + "/" + file.text(), path);
         if (alias != null) {
@@ -73,8 +73,8 @@ final class CertificateStoreReader {
         return path;
     }
 
-    private AcmeCertificate wanted(Line line, String path, Word authority, @Nullable Word domains)
-            throws Refusal {
+    private AcmeCertificate acmeCertificate(Line line, String path, ConfigToken authority, @Nullable ConfigToken domains)
+            throws InvalidLineException {
         AcmeAuthority known = load.shared().acme.get(authority.text());
         if (known == null) {
             throw line.unknown(authority, "acme section", load.shared().acme.keySet());

@@ -118,20 +118,20 @@ final class CheckDraft {
     }
 
     /** Applies {@code option httpchk}. Between it and the first {@code http-check send}, the later line wins. */
-    void option(HttpRequest given) {
+    void option(HttpRequest specified) {
         kind = HealthCheck.Kind.HTTP;
         protocolSteps = null;
-        request = given;
+        request = specified;
         requestInherited = false;
         // Inherited rules belong to the option line in the defaults section, so discard them.
         var _ = ownHttpSteps();
         if (firstSend != null) {
-            firstSend = given.over(firstSend);
+            firstSend = specified.over(firstSend);
         }
     }
 
     /** Adds an {@code http-check send}. The first one is merged with the option's request. */
-    void send(HttpRequest given, @Nullable String comment) {
+    void send(HttpRequest specified, @Nullable String comment) {
         List<CheckStep> steps = ownHttpSteps();
         if (requestInherited) {
             // Observed in HAProxy 2.6: a section's own rules ignore an inherited option line.
@@ -139,10 +139,10 @@ final class CheckDraft {
             request = HttpRequest.DEFAULT;
         }
         if (firstSend == null) {
-            firstSend = given;
+            firstSend = specified;
             firstSendIndex = steps.size();
         }
-        steps.add(given.step(comment));
+        steps.add(specified.step(comment));
     }
 
     /** Returns whether a rule specifies {@code connect proto fcgi}. */
@@ -189,10 +189,10 @@ final class CheckDraft {
     /** Returns the HTTP rules, adding HAProxy's default request and expectation where they are missing. */
     private List<CheckStep> completeHttp() {
         List<CheckStep> steps = new ArrayList<>(httpSteps);
-        HttpRequest given = firstSend;
-        if (given != null) {
+        HttpRequest specified = firstSend;
+        if (specified != null) {
             String comment = steps.get(firstSendIndex).comment();
-            steps.set(firstSendIndex, given.over(request).step(comment));
+            steps.set(firstSendIndex, specified.over(request).step(comment));
         } else {
             int at = 0;
             while (at < steps.size() && !(steps.get(at) instanceof CheckStep.Expect)) {

@@ -6,8 +6,8 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.CheckStep.StringMatch;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +28,7 @@ final class CheckExpectation {
             List.of("string", "rstring", "string-lf", "binary", "rbinary", "binary-lf");
 
     private final CheckRules rules;
-    private final Load load;
+    private final LoadContext load;
     private final boolean http;
 
     private int minBytes;
@@ -42,25 +42,25 @@ final class CheckExpectation {
     private boolean negated;
     private @Nullable Expectation expectation;
 
-    CheckExpectation(Load load, boolean http) {
+    CheckExpectation(LoadContext load, boolean http) {
         this.load = load;
         this.http = http;
         this.rules = new CheckRules(load);
     }
 
     /** Parses the rule. An instance can parse only one line. */
-    CheckStep.Expect read(Line line) throws Refusal {
+    CheckStep.Expect read(Line line) throws InvalidLineException {
         while (line.hasNext()) {
             parameter(line, line.take("a parameter"));
         }
-        Expectation met = expectation;
-        if (met == null) {
+        Expectation parsed = expectation;
+        if (parsed == null) {
             throw line.missing("what to expect: " + String.join(", ", matches()));
         }
         return new CheckStep.Expect(
                 comment,
                 negated,
-                met,
+                parsed,
                 minBytes,
                 okStatus,
                 errorStatus,
@@ -74,8 +74,8 @@ final class CheckExpectation {
         return http ? HTTP_MATCHES : TCP_MATCHES;
     }
 
-    private void parameter(Line line, Word word) throws Refusal {
-        switch (word.text()) {
+    private void parameter(Line line, ConfigToken token) throws InvalidLineException {
+        switch (token.text()) {
             case "comment" -> comment = line.text("a text");
             case "min-recv" -> minBytes = line.signed("a number of bytes");
             case "ok-status" -> okStatus = status(line, OK);
@@ -86,69 +86,69 @@ final class CheckExpectation {
             case "status-code" ->
                     statusCode = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
             case "!" -> negated = !negated;
-            default -> match(line, word);
+            default -> match(line, token);
         }
     }
 
-    private static String status(Line line, List<String> known) throws Refusal {
-        Word word = line.take("a status");
-        String code = word.text().toUpperCase(Locale.ROOT);
+    private static String status(Line line, List<String> known) throws InvalidLineException {
+        ConfigToken token = line.take("a status");
+        String code = token.text().toUpperCase(Locale.ROOT);
         if (!known.contains(code)) {
-            throw line.unknown(word, "status", known);
+            throw line.unknown(token, "status", known);
         }
         return code;
     }
 
-    private void match(Line line, Word word) throws Refusal {
-        String name = word.text();
+    private void match(Line line, ConfigToken token) throws InvalidLineException {
+        String name = token.text();
         if (name.startsWith("!")) {
             negated = !negated;
             name = name.substring(1);
         }
         if (!matches().contains(name)) {
-            throw line.unknown(word, "expectation", matches());
+            throw line.unknown(token, "expectation", matches());
         }
         if (expectation != null) {
-            throw line.error(word, "only one expectation per line", "write a second line");
+            throw line.error(token, "only one expectation per line", "write a second line");
         }
         expectation = expectation(line, name);
     }
 
-    private Expectation expectation(Line line, String name) throws Refusal {
+    private Expectation expectation(Line line, String name) throws InvalidLineException {
         return switch (name) {
             case "status" -> new Expectation.Status(ranges(line, line.take("status codes")));
             case "rstatus" -> new Expectation.StatusPattern(pattern(line));
             case "rstring" -> new Expectation.TextPattern(pattern(line));
             case "rbinary" ->
-                    new Expectation.OctetsPattern(load.expressions().pattern(line, false));
-            case "string" -> new Expectation.Text(CheckRules.octets(line.text("a text")));
+                    new Expectation.BinaryPattern(load.expressions().pattern(line, false));
+            case "string" -> new Expectation.Text(CheckRules.bytes(line.text("a text")));
             case "string-lf" -> new Expectation.TextFormat(rules.format(line));
             case "binary" ->
-                    new Expectation.Octets(CheckRules.hexadecimal(line, line.take("bytes")));
+                    new Expectation.Binary(CheckRules.hexadecimal(line, line.take("bytes")));
             case "hdr", "fhdr" -> header(line, name.equals("fhdr"));
-            case "binary-lf" -> new Expectation.OctetsFormat(rules.format(line));
+            case "binary-lf" -> new Expectation.BinaryFormat(rules.format(line));
             default -> throw new IllegalArgumentException(name);
         };
     }
 
-    private Pattern pattern(Line line) throws Refusal {
+    private Pattern pattern(Line line) throws InvalidLineException {
         return load.expressions().pattern(line, false);
     }
 
-    private static List<Expectation.Range> ranges(Line line, Word word) throws Refusal {
+    private static List<Expectation.Range> ranges(Line line, ConfigToken token) throws InvalidLineException {
         List<Expectation.Range> ranges = new ArrayList<>();
-        for (String part : word.text().split(",", -1)) {
+        for (String part : token.text().split(",", -1)) {
             int dash = part.indexOf('-');
             int first =
-                    Numbers.integer(
+                    BoundedIntegers.integer(
                             dash < 0 ? part : part.substring(0, dash), 0, Integer.MAX_VALUE);
             int last =
                     dash < 0
                             ? first
-                            : Numbers.integer(part.substring(dash + 1), 0, Integer.MAX_VALUE);
-            if (first == Numbers.NONE || last < first) {
+                            : BoundedIntegers.integer(part.substring(dash + 1), 0, Integer.MAX_VALUE);
+            if (first == BoundedIntegers.NONE || last < first) {
                 throw line.error(
-                        word,
+                        token,
                         "'%s' is neither a status nor a range of them".formatted(part),
                         "expected for example 200,201,300-310");
             }
@@ -157,7 +157,7 @@ final class CheckExpectation {
         return ranges;
     }
 
-    private Expectation header(Line line, boolean full) throws Refusal {
+    private Expectation header(Line line, boolean full) throws InvalidLineException {
 
         line.oneOf("word", List.of("name", "name-lf"));
         StringMatch name = stringMatch(line, true);
@@ -167,7 +167,7 @@ final class CheckExpectation {
         return new Expectation.Header(name, value, full);
     }
 
-    private StringMatch stringMatch(Line line, boolean ignoreCase) throws Refusal {
+    private StringMatch stringMatch(Line line, boolean ignoreCase) throws InvalidLineException {
         boolean computed = line.last().text().endsWith("-lf");
         StringMatch.Method method = StringMatch.Method.STR;
         if (line.takeIf("-m")) {
@@ -181,11 +181,11 @@ final class CheckExpectation {
         if (computed) {
             return new StringMatch(method, rules.format(line), null);
         }
-        Word word = line.take("a text");
+        ConfigToken token = line.take("a text");
         Pattern pattern =
                 method == StringMatch.Method.REG
-                        ? Expressions.pattern(line, word, ignoreCase)
+                        ? Expressions.pattern(line, token, ignoreCase)
                         : null;
-        return new StringMatch(method, Expressions.literal(word.text()), pattern);
+        return new StringMatch(method, Expressions.literal(token.text()), pattern);
     }
 }

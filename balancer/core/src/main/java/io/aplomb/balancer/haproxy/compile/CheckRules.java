@@ -4,13 +4,13 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class CheckRules {
 
     private static final int MAX_PORT = 65_535;
 
-    private static final List<String> CONNECT_WORDS =
+    private static final List<String> CONNECT_PARAMETERS =
             List.of(
                     "default",
                     "via-socks4",
@@ -33,14 +33,14 @@ final class CheckRules {
                     "linger",
                     "comment");
 
-    private final Load load;
+    private final LoadContext load;
 
-    CheckRules(Load load) {
+    CheckRules(LoadContext load) {
         this.load = load;
     }
 
     /** Parses {@code connect [default] [port P] [addr A] ...}. */
-    CheckStep.Connect connect(Line line) throws Refusal {
+    CheckStep.Connect connect(Line line) throws InvalidLineException {
         String comment = null;
         EndpointSpec address = null;
         int port = 0;
@@ -54,8 +54,8 @@ final class CheckRules {
         boolean linger = false;
         boolean viaSocks4 = false;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "default" -> defaults = true;
                 case "via-socks4" -> viaSocks4 = true;
                 case "linger" -> linger = true;
@@ -76,7 +76,7 @@ final class CheckRules {
                 case "sni" -> sni = line.text("a host name");
                 case "alpn" -> alpn = TlsVersions.protocols(line);
                 case "proto" -> protocol = protocol(line);
-                default -> throw line.unknown(word, "'connect' parameter", CONNECT_WORDS);
+                default -> throw line.unknown(token, "'connect' parameter", CONNECT_PARAMETERS);
             }
         }
         return new CheckStep.Connect(
@@ -94,7 +94,7 @@ final class CheckRules {
                 viaSocks4);
     }
 
-    static Server.Protocol protocol(Line line) throws Refusal {
+    static Server.Protocol protocol(Line line) throws InvalidLineException {
         return switch (line.oneOf("protocol", List.of("h1", "h2", "fcgi", "none"))) {
             case "h2" -> Server.Protocol.HTTP_2;
             case "fcgi" -> Server.Protocol.FAST_CGI;
@@ -103,15 +103,15 @@ final class CheckRules {
     }
 
     /** Parses {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} or {@code unset-var(check.x)}. */
-    CheckStep variable(Line line, String action) throws Refusal {
-        Word word = line.take("an action");
-        int open = word.text().indexOf('(');
-        if (open < 0 || !word.text().endsWith(")")) {
-            throw line.error(word, "'%s' needs a variable in parentheses".formatted(action));
+    CheckStep variable(Line line, String action) throws InvalidLineException {
+        ConfigToken token = line.take("an action");
+        int open = token.text().indexOf('(');
+        if (open < 0 || !token.text().endsWith(")")) {
+            throw line.error(token, "'%s' needs a variable in parentheses".formatted(action));
         }
         VariableTarget target =
                 CounterActions.target(
-                        line, word.text().substring(open + 1, word.text().length() - 1));
+                        line, token.text().substring(open + 1, token.text().length() - 1));
         if (action.equals("unset-var")) {
             line.end();
             return new CheckStep.SetVariable(null, target, null, null);
@@ -126,23 +126,23 @@ final class CheckRules {
         return new CheckStep.SetVariable(null, target, value, null);
     }
 
-    LogFormat format(Line line) throws Refusal {
+    LogFormat format(Line line) throws InvalidLineException {
         return load.expressions().data(line, UsePoint.HEALTH_CHECK);
     }
 
     /** Decodes hexadecimal digits. */
-    static Bytes hexadecimal(Line line, Word word) throws Refusal {
-        String text = word.text();
+    static Bytes hexadecimal(Line line, ConfigToken token) throws InvalidLineException {
+        String text = token.text();
         if (text.isEmpty() || text.length() % 2 != 0 || !text.matches("[0-9A-Fa-f]*")) {
             throw line.error(
-                    word,
+                    token,
                     "'%s' is not a sequence of bytes".formatted(text),
                     "expected an even number of hexadecimal digits");
         }
         return Bytes.of(HexFormat.of().parseHex(text));
     }
 
-    static Bytes octets(String text) {
-        return Bytes.of(Octets.of(text));
+    static Bytes bytes(String text) {
+        return Bytes.of(ByteStrings.of(text));
     }
 }

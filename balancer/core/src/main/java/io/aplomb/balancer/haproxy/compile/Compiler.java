@@ -9,8 +9,8 @@ import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Compiler {
 
     private final Diagnostics diagnostics;
-    private final Load load;
+    private final LoadContext load;
     private final FileResolver files;
     private final Map<String, ProxyDraft> namedDefaults = new HashMap<>();
     private final Directives directives;
@@ -34,7 +34,7 @@ final class Compiler {
         this.diagnostics = diagnostics;
         this.files = files;
         this.load =
-                new Load(
+                new LoadContext(
                         new Paths(relative),
                         options,
                         diagnostics,
@@ -53,7 +53,7 @@ final class Compiler {
 
     @Nullable ProxyConfig compile(ConfigTree tree) {
         ConfigTree effective = KeywordCheck.check(tree, KeywordTable.standard(), diagnostics);
-        Jail.read(tree, load);
+        ChrootPaths.read(tree, load);
         return compileEffective(effective);
     }
 
@@ -65,7 +65,7 @@ final class Compiler {
         new SharedSectionReader(load, directives).read(tree);
         List<ProxyDraft> proxies = proxies(tree);
         new Validator(load, proxies).check();
-        refuseWarnings(tree);
+        enforceZeroWarning(tree);
         if (diagnostics.hasErrors()) {
             return null;
         }
@@ -89,7 +89,7 @@ final class Compiler {
                         each -> directives.read(section, each, directives.global(), load.global()));
     }
 
-    private void refuseWarnings(ConfigTree tree) {
+    private void enforceZeroWarning(ConfigTree tree) {
         int warnings = diagnostics.count(Severity.WARNING);
         if (load.global().zeroWarning && warnings > 0) {
             Section global = tree.of(SectionKind.GLOBAL).getFirst();
@@ -115,7 +115,7 @@ final class Compiler {
                             .orElseGet(() -> new ProxyDraft(section));
             inlineBind(section, draft);
             read(section, directives.proxy(), draft);
-            AcmeAnswers.add(load, directives, draft);
+            AcmeChallengeRule.add(load, directives, draft);
             draft.frontend.shareCertificates();
             if (section.kind() == SectionKind.DEFAULTS) {
                 defaults.put(section, draft);
@@ -128,16 +128,16 @@ final class Compiler {
     }
 
     private void inlineBind(Section section, ProxyDraft draft) {
-        List<Word> words = section.extraWords();
-        if (words.isEmpty() || !section.kind().hasFrontend()) {
+        List<ConfigToken> tokens = section.extraTokens();
+        if (tokens.isEmpty() || !section.kind().hasFrontend()) {
             return;
         }
         Line line =
-                new Line(words, Statement.Modifier.NONE, diagnostics).in(load.global().environment);
+                new Line(tokens, Statement.Modifier.NONE, diagnostics).in(load.global().environment);
         try {
             directives.frontend().inlineBind(line, draft);
-        } catch (Refusal refusal) {
-            directives.report(refusal);
+        } catch (InvalidLineException invalid) {
+            directives.report(invalid);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Compression.Algorithm;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -46,7 +46,7 @@ final class CompressionDirectives {
         return present;
     }
 
-    private static void algorithms(Line line, ProxyDraft proxy) throws Refusal {
+    private static void algorithms(Line line, ProxyDraft proxy) throws InvalidLineException {
         List<String> known = Arrays.stream(Algorithm.values()).map(Algorithm::keyword).toList();
         CompressionDraft compression = draft(proxy);
         do {
@@ -55,7 +55,7 @@ final class CompressionDirectives {
         } while (line.hasNext());
     }
 
-    private static void types(Line line, ProxyDraft proxy) throws Refusal {
+    private static void types(Line line, ProxyDraft proxy) throws InvalidLineException {
         CompressionDraft compression = draft(proxy);
         do {
             compression.include(line.text("a content type"));
@@ -75,7 +75,7 @@ final class CompressionDirectives {
     }
 
     /** Handles {@code filter compression}. */
-    static void filter(Line line, ProxyDraft proxy) throws Refusal {
+    static void filter(Line line, ProxyDraft proxy) throws InvalidLineException {
         CompressionDraft compression = draft(proxy);
         if (compression.isFilter) {
             throw line.error(line.last(), "a proxy has only one compression filter");

@@ -2,15 +2,15 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CookiePersistence;
 import io.aplomb.balancer.model.CookiePersistence.Mode;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Parser for {@code cookie NAME ...} and {@code dynamic-cookie-key} (manual 4.2). */
 final class CookieDirective {
 
-    private static final List<String> WORDS =
+    private static final List<String> PARAMETERS =
             List.of(
                     "rewrite",
                     "insert",
@@ -70,8 +70,8 @@ final class CookieDirective {
                 });
     }
 
-    private CookiePersistence read(Line line) throws Refusal {
-        Word name = line.take("a cookie name");
+    private CookiePersistence read(Line line) throws InvalidLineException {
+        ConfigToken name = line.take("a cookie name");
         while (line.hasNext()) {
             parameter(line, line.take("a parameter"));
         }
@@ -104,8 +104,8 @@ final class CookieDirective {
                 null);
     }
 
-    private void parameter(Line line, Word word) throws Refusal {
-        switch (word.text()) {
+    private void parameter(Line line, ConfigToken token) throws InvalidLineException {
+        switch (token.text()) {
             case "rewrite" -> rewrite = true;
             case "insert" -> insert = true;
             case "prefix" -> prefix = true;
@@ -121,7 +121,7 @@ final class CookieDirective {
             // A bare number is a number of seconds here (manual 4.2 "cookie").
             case "maxidle" -> maxIdleMs = line.timeInSecondsMs("a time");
             case "maxlife" -> maxLifeMs = line.timeInSecondsMs("a time");
-            default -> throw line.unknown(word, "cookie parameter", WORDS);
+            default -> throw line.unknown(token, "cookie parameter", PARAMETERS);
         }
     }
 

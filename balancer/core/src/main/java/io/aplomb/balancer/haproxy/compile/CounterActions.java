@@ -6,8 +6,8 @@ import io.aplomb.balancer.expr.facts.VariableScope;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.model.CounterChange;
 import io.aplomb.balancer.model.PacketMark;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,39 +16,39 @@ import org.jspecify.annotations.Nullable;
 final class CounterActions {
 
     /** Default for {@code tune.stick-counters}. */
-    static final int USUAL_COUNTERS = 3;
+    static final int DEFAULT_COUNTERS = 3;
 
     private static final int MAX_ARRAY_INDEX = 99;
 
-    private final Load load;
+    private final LoadContext load;
 
-    CounterActions(Load load) {
+    CounterActions(LoadContext load) {
         this.load = load;
     }
 
     /** {@code KEY [table NAME]}. */
     record Tracked(SampleExpression key, @Nullable String table) {}
 
-    Tracked tracked(Line line, RuleSite site) throws Refusal {
+    Tracked tracked(Line line, RuleSite site) throws InvalidLineException {
         SampleExpression key = load.expressions().expression(line, site.point());
         if (!line.takeIf("table")) {
             load.expressions().usesOwnTable(site.proxy(), line.keyword());
             return new Tracked(key, null);
         }
-        Word table = line.take("the name of a table");
+        ConfigToken table = line.take("the name of a table");
         load.expressions().usesTable(table);
         return new Tracked(key, table.text());
     }
 
     /** Parses the counter number, such as the {@code 0} in {@code sc-inc-gpc0(0)} or {@code track-sc0}. */
-    int counter(Line line, RuleSite site) throws Refusal {
+    int counter(Line line, RuleSite site) throws InvalidLineException {
         return site.argument().isEmpty() ? 0 : counter(line, site.argument());
     }
 
-    private int counter(Line line, String text) throws Refusal {
+    private int counter(Line line, String text) throws InvalidLineException {
         int counters = load.global().stickCounters;
-        int number = Numbers.integer(text.strip(), 0, counters - 1);
-        if (number == Numbers.NONE) {
+        int number = BoundedIntegers.integer(text.strip(), 0, counters - 1);
+        if (number == BoundedIntegers.NONE) {
             throw line.error(
                     line.last(),
                     "'%s' is not a counter".formatted(text),
@@ -59,7 +59,7 @@ final class CounterActions {
     }
 
     /** Parses the two numbers of {@code sc-inc-gpc(INDEX,COUNTER)}. */
-    int[] indexAndCounter(Line line, RuleSite site) throws Refusal {
+    int[] indexAndCounter(Line line, RuleSite site) throws InvalidLineException {
         String[] parts = site.argument().split(",", -1);
         if (parts.length != 2) {
             throw line.error(line.last(), "expected (INDEX,COUNTER)");
@@ -67,9 +67,9 @@ final class CounterActions {
         return new int[] {index(line, parts[0]), counter(line, parts[1])};
     }
 
-    private static int index(Line line, String text) throws Refusal {
-        int number = Numbers.integer(text.strip(), 0, MAX_ARRAY_INDEX);
-        if (number == Numbers.NONE) {
+    private static int index(Line line, String text) throws InvalidLineException {
+        int number = BoundedIntegers.integer(text.strip(), 0, MAX_ARRAY_INDEX);
+        if (number == BoundedIntegers.NONE) {
             throw line.error(
                     line.last(),
                     "'%s' is not an index".formatted(text),
@@ -81,9 +81,9 @@ final class CounterActions {
     /** A tag value: a constant or an expression. */
     record Tag(@Nullable SampleExpression expression, long value) {}
 
-    Tag tag(Line line, RuleSite site) throws Refusal {
-        int number = Numbers.integer(line.peek(), 0, Integer.MAX_VALUE);
-        if (number != Numbers.NONE) {
+    Tag tag(Line line, RuleSite site) throws InvalidLineException {
+        int number = BoundedIntegers.integer(line.peek(), 0, Integer.MAX_VALUE);
+        if (number != BoundedIntegers.NONE) {
             line.take("a number");
             return new Tag(null, number);
         }
@@ -91,44 +91,44 @@ final class CounterActions {
     }
 
     /** Parses {@code sc-inc-gpc(INDEX,COUNTER)}. */
-    CounterChange increment(Line line, RuleSite site) throws Refusal {
-        int[] place = indexAndCounter(line, site);
-        return new CounterChange(place[1], place[0], false, null, 1);
+    CounterChange increment(Line line, RuleSite site) throws InvalidLineException {
+        int[] indexes = indexAndCounter(line, site);
+        return new CounterChange(indexes[1], indexes[0], false, null, 1);
     }
 
     /** Parses {@code sc-add-gpc(INDEX,COUNTER) NUMBER} or {@code sc-set-gpt(INDEX,COUNTER) NUMBER}. */
-    CounterChange change(Line line, RuleSite site, boolean ofTag) throws Refusal {
-        int[] place = indexAndCounter(line, site);
+    CounterChange change(Line line, RuleSite site, boolean ofTag) throws InvalidLineException {
+        int[] indexes = indexAndCounter(line, site);
         Tag number = tag(line, site);
-        return new CounterChange(place[1], place[0], ofTag, number.expression(), number.value());
+        return new CounterChange(indexes[1], indexes[0], ofTag, number.expression(), number.value());
     }
 
     /** Parses the value of {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code 0x}, or an expression. */
-    PacketMark mark(Line line, RuleSite site, PacketMark.Kind kind) throws Refusal {
+    PacketMark mark(Line line, RuleSite site, PacketMark.Kind kind) throws InvalidLineException {
         String text = line.peek();
-        long most = kind == PacketMark.Kind.TRAFFIC_CLASS ? 0xFF : 0xFFFF_FFFFL;
+        long max = kind == PacketMark.Kind.TRAFFIC_CLASS ? 0xFF : 0xFFFF_FFFFL;
         if (text.isEmpty() || !Character.isDigit(text.charAt(0))) {
             return new PacketMark(kind, load.expressions().expression(line, site.point()), 0);
         }
-        Word word = line.take("a number");
+        ConfigToken token = line.take("a number");
         try {
             long number = Long.decode(text);
-            if (number <= most) {
+            if (number <= max) {
                 return new PacketMark(kind, null, number);
             }
         } catch (NumberFormatException notANumber) {
             // reported below
         }
         throw line.error(
-                word,
-                "'%s' is not a number from 0 to %d".formatted(text, most),
+                token,
+                "'%s' is not a number from 0 to %d".formatted(text, max),
                 "write it in decimal, or in hexadecimal such as 0x10");
     }
 
     /** Parses the variable name in the parentheses of {@code set-var(txn.name)}. */
-    static String variable(Line line, RuleSite site) throws Refusal {
+    static String variable(Line line, RuleSite site) throws InvalidLineException {
         String name = site.argument().split(",", 2)[0].strip();
-        Word at = line.last();
+        ConfigToken at = line.last();
         VariableName variable = VariableName.parse(name);
         if (variable == null) {
             throw line.error(
@@ -143,13 +143,13 @@ final class CounterActions {
     }
 
     /** Parses a variable with its conditions, as in {@code set-var(txn.name,ifnotset)}. */
-    static VariableTarget target(Line line, RuleSite site) throws Refusal {
+    static VariableTarget target(Line line, RuleSite site) throws InvalidLineException {
         variable(line, site);
         return target(line, site.argument());
     }
 
     /** Parses the parenthesized argument of the last token as a variable of any scope with its conditions. */
-    static VariableTarget target(Line line, String argument) throws Refusal {
+    static VariableTarget target(Line line, String argument) throws InvalidLineException {
         String[] parts = argument.split(",", -1);
         VariableName name = VariableName.parse(parts[0].strip());
         if (name == null) {

@@ -6,15 +6,15 @@ import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.base.Diagnostic;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.base.config.Status;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.stream.Collectors;
 
 /** Directive registries of one load, and the dispatch of each line to its handler. */
 final class Directives {
 
-    private final Load load;
+    private final LoadContext load;
     private final Registry<GlobalDraft> global = new Registry<>();
     private final Registry<ProxyDraft> proxy = new Registry<>();
     private final FrontendDirectives frontend;
@@ -24,7 +24,7 @@ final class Directives {
     private final HttpRuleDirectives httpRules;
     private final TcpRuleDirectives tcpRules;
 
-    Directives(Load load) {
+    Directives(LoadContext load) {
         this.load = load;
         this.frontend = new FrontendDirectives(load);
         this.backend = new BackendDirectives(load);
@@ -129,15 +129,15 @@ final class Directives {
             handler.read(line, draft);
             line.end();
             warnIfObsolete(Scope.of(section.kind()), line);
-        } catch (Refusal refusal) {
-            report(refusal);
+        } catch (InvalidLineException invalid) {
+            report(invalid);
         }
     }
 
     /** Warns about an obsolete directive and suggests its current form, including the arguments. */
     private static void warnIfObsolete(Scope scope, Line line) {
         KeywordTable.standard()
-                .match(scope, line.words())
+                .match(scope, line.tokens())
                 .filter(keyword -> keyword.status() == Status.OBSOLETE)
                 .filter(keyword -> !LegacyRules.explains(keyword.name()))
                 .ifPresent(keyword -> warnObsolete(keyword, line));
@@ -145,9 +145,9 @@ final class Directives {
 
     private static void warnObsolete(Keyword keyword, Line line) {
         String arguments =
-                line.words().stream()
-                        .skip(keyword.wordCount())
-                        .map(word -> " " + word.text())
+                line.tokens().stream()
+                        .skip(keyword.tokenCount())
+                        .map(token -> " " + token.text())
                         .collect(Collectors.joining());
         line.warning(
                 line.keyword(),
@@ -155,17 +155,17 @@ final class Directives {
                 keyword.note() + arguments);
     }
 
-    void report(Refusal refusal) {
-        Diagnostic diagnostic = refusal.diagnostic();
+    void report(InvalidLineException invalid) {
+        Diagnostic diagnostic = invalid.diagnostic();
         if (diagnostic != null) {
             load.diagnostics().add(diagnostic);
         }
     }
 
     /** Reports an error if a section of the same kind and name already exists. */
-    void unique(Section section, boolean twice) {
-        if (twice) {
-            Word at = section.nameWord() == null ? section.keyword() : section.nameWord();
+    void checkUnique(Section section, boolean duplicate) {
+        if (duplicate) {
+            ConfigToken at = section.nameToken() == null ? section.keyword() : section.nameToken();
             load.diagnostics()
                     .error(
                             at.position(),

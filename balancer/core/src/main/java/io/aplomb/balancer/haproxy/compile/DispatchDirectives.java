@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.value.Address;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Server;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 
 /** Handlers for {@code dispatch} and {@code option transparent} (manual 4.2), which set one target for all requests that no cookie routes to a server. The target is modelled as a server with the name that HAProxy logs for no server. */
 final class DispatchDirectives {
@@ -15,16 +15,16 @@ final class DispatchDirectives {
         registry.on(
                 "dispatch",
                 (line, proxy) -> {
-                    Word word = line.take("an address such as 192.168.1.10:80");
-                    Address address = Addresses.server(line, word);
+                    ConfigToken token = line.take("an address such as 192.168.1.10:80");
+                    Address address = Addresses.server(line, token);
                     if (address.ports() != Address.Ports.ONE) {
-                        throw line.error(word, "'dispatch' needs a port", "write: 192.168.1.10:80");
+                        throw line.error(token, "'dispatch' needs a port", "write: 192.168.1.10:80");
                     }
                     line.end();
                     ServerDraft server = named();
                     server.endpoint = address.endpoint();
-                    server.addressAt = word;
-                    server.position = word.position();
+                    server.addressAt = token;
+                    server.position = token.position();
                     proxy.backend.dispatch = server;
                 });
         for (String keyword : new String[] {"transparent", "option transparent"}) {
@@ -32,7 +32,7 @@ final class DispatchDirectives {
         }
     }
 
-    private static void transparent(Line line, ProxyDraft proxy) throws Refusal {
+    private static void transparent(Line line, ProxyDraft proxy) throws InvalidLineException {
         line.end();
         proxy.backend.transparent = !line.isModified();
     }
@@ -47,8 +47,8 @@ final class DispatchDirectives {
 
     private static ServerDraft named() {
         ServerDraft server = new ServerDraft();
-        server.name = Server.NOBODY;
-        server.staysOutOfTables = true;
+        server.name = Server.PLACEHOLDER_NAME;
+        server.nonStick = true;
         return server;
     }
 }

@@ -1,10 +1,10 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,9 +20,9 @@ final class ErrorDirectives {
                     200, 400, 401, 403, 404, 405, 407, 408, 410, 413, 421, 422, 425, 429, 500, 501,
                     502, 503, 504);
 
-    private final Load load;
+    private final LoadContext load;
 
-    ErrorDirectives(Load load) {
+    ErrorDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -35,14 +35,14 @@ final class ErrorDirectives {
     }
 
     /** Parses {@code errorfile CODE FILE} in a proxy or {@code http-errors} section. */
-    void file(Line line, Map<Integer, ErrorReply> errors) throws Refusal {
+    void file(Line line, Map<Integer, ErrorReply> errors) throws InvalidLineException {
         int status = status(line);
-        Word path = line.take("a file with a whole HTTP response");
+        ConfigToken path = line.take("a file with a whole HTTP response");
         line.end();
         errors.put(status, new ErrorReply.Raw(message(line, path)));
     }
 
-    private Bytes message(Line line, Word path) throws Refusal {
+    private Bytes message(Line line, ConfigToken path) throws InvalidLineException {
         if (path.is("/dev/null")) {
             return Bytes.EMPTY;
         }
@@ -65,17 +65,17 @@ final class ErrorDirectives {
     /** Returns whether the data starts with a status line or is empty, which means a silent close (manual 4.2 "errorfile"). */
     private static boolean startsLikeAResponse(Bytes bytes) {
         return bytes.length() == 0
-                || Octets.text(bytes.toArray()).stripLeading().startsWith("HTTP/1.");
+                || ByteStrings.text(bytes.toArray()).stripLeading().startsWith("HTTP/1.");
     }
 
-    private static void location(Line line, ProxyDraft proxy, int redirectStatus) throws Refusal {
+    private static void location(Line line, ProxyDraft proxy, int redirectStatus) throws InvalidLineException {
         int status = status(line);
         proxy.errors.put(status, new ErrorReply.Location(redirectStatus, line.text("a URL")));
         line.end();
     }
 
-    private void group(Line line, ProxyDraft proxy) throws Refusal {
-        Word name = line.take("the name of an 'http-errors' section");
+    private void group(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken name = line.take("the name of an 'http-errors' section");
         Map<Integer, ErrorReply> group = group(line, name);
         if (!line.hasNext()) {
             proxy.errors.putAll(group);
@@ -95,7 +95,7 @@ final class ErrorDirectives {
     }
 
     /** Returns the responses of the named {@code http-errors} section. */
-    Map<Integer, ErrorReply> group(Line line, Word name) throws Refusal {
+    Map<Integer, ErrorReply> group(Line line, ConfigToken name) throws InvalidLineException {
         Map<Integer, ErrorReply> group = load.shared().httpErrors.get(name.text());
         if (group == null) {
             throw line.unknown(name, "http-errors section", load.shared().httpErrors.keySet());
@@ -103,13 +103,13 @@ final class ErrorDirectives {
         return group;
     }
 
-    private static int status(Line line) throws Refusal {
-        Word word = line.take("a status");
-        int status = Numbers.integer(word.text(), 100, 599);
+    private static int status(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a status");
+        int status = BoundedIntegers.integer(token.text(), 100, 599);
         if (!STATUSES.contains(status)) {
             throw line.error(
-                    word,
-                    "status '%s' is not one that the proxy generates".formatted(word.text()),
+                    token,
+                    "status '%s' is not one that the proxy generates".formatted(token.text()),
                     "expected one of "
                             + String.join(
                                     " ",

@@ -24,8 +24,8 @@ import io.aplomb.balancer.model.TcpAction;
 import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,10 +53,10 @@ final class Expressions {
     }
 
     /** A name used by an expression or rule, to be resolved after all sections are parsed. */
-    record Use(Reference reference, Word at) {}
+    record Use(Reference reference, ConfigToken at) {}
 
     /** A rule that uses the table of its own section. */
-    record TableUse(ProxyDraft proxy, Word at) {}
+    record TableUse(ProxyDraft proxy, ConfigToken at) {}
 
     /** Returns the pattern sets and maps of all expressions parsed so far. */
     PatternSets patterns() {
@@ -71,41 +71,41 @@ final class Expressions {
         return List.copyOf(ownTables);
     }
 
-    void usesTable(Word name) {
+    void usesTable(ConfigToken name) {
         uses.add(new Use(new Reference(ArgumentType.TABLE, name.text()), name));
     }
 
-    void usesOwnTable(ProxyDraft proxy, Word at) {
+    void usesOwnTable(ProxyDraft proxy, ConfigToken at) {
         ownTables.add(new TableUse(proxy, at));
     }
 
     /** Parses the next token, plus any space-separated converters, as an expression evaluated at the given point. */
-    SampleExpression expression(Line line, UsePoint point) throws Refusal {
-        Word word = line.take("a sample expression");
-        StringBuilder text = new StringBuilder(word.text());
+    SampleExpression expression(Line line, UsePoint point) throws InvalidLineException {
+        ConfigToken token = line.take("a sample expression");
+        StringBuilder text = new StringBuilder(token.text());
         while (SampleParser.beginsWithConverter(line.peek())) {
             text.append(',').append(line.text("a converter"));
         }
-        return expression(word, text.toString(), point);
+        return expression(token, text.toString(), point);
     }
 
     /** Compiles the text as an expression, reporting errors at the token. */
-    SampleExpression expression(Word word, String text, UsePoint point) throws Refusal {
-        SampleExpression expression = samples.read(text, word.position(), diagnostics);
+    SampleExpression expression(ConfigToken token, String text, UsePoint point) throws InvalidLineException {
+        SampleExpression expression = samples.read(text, token.position(), diagnostics);
         if (expression == null) {
-            throw new Refusal();
+            throw new InvalidLineException();
         }
-        note(expression, word, point);
+        recordUses(expression, token, point);
         return expression;
     }
 
     /** Parses {@code acl NAME CRITERION ...} (manual 7.1). */
-    void declare(Line line, ProxyDraft proxy) throws Refusal {
+    void declare(Line line, ProxyDraft proxy) throws InvalidLineException {
         declare(line, proxy.acls);
     }
 
-    void declare(Line line, AclTable table) throws Refusal {
-        Word name = line.take("a name");
+    void declare(Line line, AclTable table) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         if (!AclParser.isName(name.text())) {
             throw line.error(
                     name,
@@ -115,17 +115,17 @@ final class Expressions {
         if (Set.of("or", "if", "unless").contains(name.text().toLowerCase(Locale.ROOT))) {
             throw line.error(name, "'%s' is a reserved word in conditions".formatted(name.text()));
         }
-        if (line.remaining().stream().anyMatch(word -> Placeholders.isPlaceholder(word.text()))) {
+        if (line.remaining().stream().anyMatch(token -> Placeholders.isPlaceholder(token.text()))) {
             table.declareBroken(name.text());
-            throw new Refusal(); // already reported with all other placeholders
+            throw new InvalidLineException(); // already reported with all other placeholders
         }
         // As in HAProxy, an empty token ends the line, so that an unset variable does not become a
         // pattern.
-        List<Word> words = line.rest().stream().takeWhile(word -> !word.text().isEmpty()).toList();
-        Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
+        List<ConfigToken> tokens = line.rest().stream().takeWhile(token -> !token.text().isEmpty()).toList();
+        Criterion criterion = acls.parse(plain(tokens), name.position(), diagnostics);
         if (criterion == null) {
             table.declareBroken(name.text());
-            throw new Refusal();
+            throw new InvalidLineException();
         }
         criterion.expression().references().forEach(found -> uses.add(new Use(found, name)));
         table.declare(name.text(), criterion);
@@ -133,96 +133,96 @@ final class Expressions {
 
     /** Parses the rest of the line as an {@code if} or {@code unless} condition. Returns null if nothing is left. */
     @Nullable Condition optionalCondition(Line line, ProxyDraft proxy, UsePoint point)
-            throws Refusal {
+            throws InvalidLineException {
         return optionalCondition(line, proxy.acls, point);
     }
 
     @Nullable Condition optionalCondition(Line line, AclTable table, UsePoint point)
-            throws Refusal {
+            throws InvalidLineException {
         if (!line.hasNext()) {
             return null;
         }
         if (!ConditionParser.isStart(line.peek())) {
-            Word word = line.take("'if' or 'unless'");
+            ConfigToken token = line.take("'if' or 'unless'");
             throw line.error(
-                    word,
-                    "unexpected '%s'".formatted(word.text()),
+                    token,
+                    "unexpected '%s'".formatted(token.text()),
                     "expected 'if', 'unless' or the end of the line");
         }
-        Word start = line.take("'if' or 'unless'");
+        ConfigToken start = line.take("'if' or 'unless'");
         line.unread();
         Condition condition =
                 new ConditionParser(acls, table).parse(plain(line.rest()), diagnostics);
         if (condition == null) {
-            throw new Refusal();
+            throw new InvalidLineException();
         }
-        condition.expressions().forEach(expression -> note(expression, start, point));
+        condition.expressions().forEach(expression -> recordUses(expression, start, point));
         return condition;
     }
 
     /** Returns the rule that implements {@code harden.reject-privileged-ports.tcp}. */
     Rule<TcpAction> ofPrivilegedPorts(ProxyDraft proxy) {
         SourcePosition at = proxy.section.position();
-        List<io.aplomb.balancer.expr.Word> words =
+        List<io.aplomb.balancer.expr.ExpressionToken> tokens =
                 Stream.of("if", "{", "src_port", "lt", "1024", "}")
-                        .map(text -> new io.aplomb.balancer.expr.Word(text, at))
+                        .map(text -> new io.aplomb.balancer.expr.ExpressionToken(text, at))
                         .toList();
-        Condition condition = new ConditionParser(acls, proxy.acls).parse(words, diagnostics);
+        Condition condition = new ConditionParser(acls, proxy.acls).parse(tokens, diagnostics);
         return new Rule<>(new TcpAction.Reject(), condition, at);
     }
 
     /** Compiles a token as a format for a header, path, body or name. */
-    LogFormat format(Line line, Word word, UsePoint point) throws Refusal {
-        return format(line, word, word.text(), point);
+    LogFormat format(Line line, ConfigToken token, UsePoint point) throws InvalidLineException {
+        return format(line, token, token.text(), point);
     }
 
     /** Compiles text that the token refers to, such as a file's contents, as a message format. */
-    LogFormat format(Line line, Word word, String text, UsePoint point) throws Refusal {
-        return parsed(word, text, LogUse.MESSAGE, point);
+    LogFormat format(Line line, ConfigToken token, String text, UsePoint point) throws InvalidLineException {
+        return parsed(token, text, LogUse.MESSAGE, point);
     }
 
     /** Compiles the next token as a format whose samples are not encoded. */
-    LogFormat data(Line line, UsePoint point) throws Refusal {
-        Word word = line.take("a log format");
-        return parsed(word, word.text(), LogUse.DATA, point);
+    LogFormat data(Line line, UsePoint point) throws InvalidLineException {
+        ConfigToken token = line.take("a log format");
+        return parsed(token, token.text(), LogUse.DATA, point);
     }
 
-    private LogFormat parsed(Word word, String text, LogUse use, UsePoint point) throws Refusal {
-        LogFormat format = formats.parse(text, use, word.position(), diagnostics);
+    private LogFormat parsed(ConfigToken token, String text, LogUse use, UsePoint point) throws InvalidLineException {
+        LogFormat format = formats.parse(text, use, token.position(), diagnostics);
         if (format == null) {
-            throw new Refusal();
+            throw new InvalidLineException();
         }
-        format.expressions().forEach(expression -> note(expression, word, point));
+        format.expressions().forEach(expression -> recordUses(expression, token, point));
         return format;
     }
 
     /** Compiles a built-in format, which must be valid. */
-    LogFormat builtIn(String text, Word at) {
+    LogFormat builtIn(String text, ConfigToken at) {
         return Check.present(formats.parse(text, LogUse.MESSAGE, at.position(), diagnostics), text);
     }
 
     /** Compiles a token as a log line format. Reports any error and returns an empty format instead of throwing. */
-    LogFormat logFormat(Word word) {
-        return reported(word, LogUse.LOG, UsePoint.LOG_LINE);
+    LogFormat logFormat(ConfigToken token) {
+        return parseOrEmpty(token, LogUse.LOG, UsePoint.LOG_LINE);
     }
 
     /** Like {@link #logFormat}, for {@code unique-id-format}. */
-    LogFormat uniqueId(Word word) {
-        return reported(word, LogUse.IDENTIFIER, UsePoint.REQUEST);
+    LogFormat uniqueId(ConfigToken token) {
+        return parseOrEmpty(token, LogUse.IDENTIFIER, UsePoint.REQUEST);
     }
 
-    private LogFormat reported(Word word, LogUse use, UsePoint point) {
-        LogFormat format = formats.parse(word.text(), use, word.position(), diagnostics);
+    private LogFormat parseOrEmpty(ConfigToken token, LogUse use, UsePoint point) {
+        LogFormat format = formats.parse(token.text(), use, token.position(), diagnostics);
         if (format == null) {
             return literal("");
         }
-        format.expressions().forEach(expression -> note(expression, word, point));
+        format.expressions().forEach(expression -> recordUses(expression, token, point));
         return format;
     }
 
     /** Returns the format of a section's log lines. */
     LogFormat logLine(LogDraft log) {
-        Word custom = log.customFormat;
+        ConfigToken custom = log.customFormat;
         return switch (log.style) {
             case CONNECT -> LogFormats.CONNECT;
             case TCP -> LogFormats.TCP;
@@ -239,22 +239,22 @@ final class Expressions {
     }
 
     /** Compiles the next token as a regular expression. */
-    Pattern pattern(Line line, boolean ignoreCase) throws Refusal {
+    Pattern pattern(Line line, boolean ignoreCase) throws InvalidLineException {
         return pattern(line, line.take("a regular expression"), ignoreCase);
     }
 
-    static Pattern pattern(Line line, Word word, boolean ignoreCase) throws Refusal {
+    static Pattern pattern(Line line, ConfigToken token, boolean ignoreCase) throws InvalidLineException {
         try {
-            return Regexes.compile(word.text(), ignoreCase);
-        } catch (PatternSyntaxException wrong) {
+            return Regexes.compile(token.text(), ignoreCase);
+        } catch (PatternSyntaxException e) {
             throw line.error(
-                    word,
+                    token,
                     "'%s' is not a regular expression: %s"
-                            .formatted(word.text(), wrong.getDescription()));
+                            .formatted(token.text(), e.getDescription()));
         }
     }
 
-    private void note(SampleExpression expression, Word at, UsePoint point) {
+    private void recordUses(SampleExpression expression, ConfigToken at, UsePoint point) {
         expression.references().forEach(reference -> uses.add(new Use(reference, at)));
         Requirement missing = expression.missingAt(point);
         if (missing == Requirement.REQUEST_HEAD && point == UsePoint.RESPONSE) {
@@ -273,9 +273,9 @@ final class Expressions {
         }
     }
 
-    private static List<io.aplomb.balancer.expr.Word> plain(List<Word> words) {
-        return words.stream()
-                .map(word -> new io.aplomb.balancer.expr.Word(word.text(), word.position()))
+    private static List<io.aplomb.balancer.expr.ExpressionToken> plain(List<ConfigToken> tokens) {
+        return tokens.stream()
+                .map(token -> new io.aplomb.balancer.expr.ExpressionToken(token.text(), token.position()))
                 .toList();
     }
 }

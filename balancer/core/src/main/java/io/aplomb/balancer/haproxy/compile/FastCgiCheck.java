@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.FastCgiApp;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,22 +12,22 @@ final class FastCgiCheck {
     private FastCgiCheck() {}
 
     static void check(ProxyDraft proxy, Map<String, FastCgiApp> applications, Findings findings) {
-        List<Word> servers = new ArrayList<>();
+        List<ConfigToken> servers = new ArrayList<>();
         for (ServerDraft server : proxy.backend.servers) {
             if (server.fastCgiAt != null) {
                 servers.add(server.fastCgiAt);
             }
-            Word check = server.check.protocolAt;
+            ConfigToken check = server.check.protocolAt;
             if (check != null && check.is("fcgi") && proxy.backend.fastCgiApp == null) {
                 servers.add(check);
             }
         }
-        Word name = proxy.backend.fastCgiApp;
+        ConfigToken name = proxy.backend.fastCgiApp;
         if (name == null && proxy.backend.check.connectsToApplication()) {
             servers.add(Findings.nameOf(proxy.section));
         }
         if (name == null) {
-            for (Word server : servers) {
+            for (ConfigToken server : servers) {
                 findings.error(
                         server,
                         "'%s' names no application for its FastCGI servers"

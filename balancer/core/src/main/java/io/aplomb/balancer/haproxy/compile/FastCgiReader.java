@@ -10,8 +10,8 @@ import io.aplomb.balancer.model.FastCgiApp;
 import io.aplomb.balancer.model.FastCgiApp.Parameter;
 import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.Rule;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Reader for {@code fcgi-app} sections (manual 10.1.1). */
 final class FastCgiReader {
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
-    FastCgiReader(Load load, Directives directives) {
+    FastCgiReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         LogLines logs = new LogLines(load);
@@ -40,7 +40,7 @@ final class FastCgiReader {
         registry.on("pass-header", this::header);
         registry.on("log-stderr", (line, draft) -> draft.errorLog.addAll(logs.targets(line)));
         registry.onInvertible(
-                "option get-values", (line, draft) -> draft.asks = !line.isModified());
+                "option get-values", (line, draft) -> draft.queriesValues = !line.isModified());
         registry.onInvertible(
                 "option mpxs-conns", (line, draft) -> draft.multiplexes = !line.isModified());
         registry.on(
@@ -58,7 +58,7 @@ final class FastCgiReader {
 
     void read(Section section) {
         Draft draft = new Draft();
-        Word at = Findings.nameOf(section);
+        ConfigToken at = Findings.nameOf(section);
         // Pass the authenticated user to the application, unless a rule overrides these
         // parameters.
         draft.set("REMOTE_USER", load.expressions().builtIn("%[http_auth_user]", at), null, at);
@@ -76,15 +76,15 @@ final class FastCgiReader {
                             "add: docroot /var/www");
             root = "";
         }
-        directives.unique(
+        directives.checkUnique(
                 section,
                 load.shared().fastCgiApps.put(section.name(), draft.build(section.name(), root))
                         != null);
     }
 
-    private void parameter(Line line, Draft draft) throws Refusal {
+    private void parameter(Line line, Draft draft) throws InvalidLineException {
         String name = line.text("a parameter's name");
-        Word value = line.take("a value");
+        ConfigToken value = line.take("a value");
         LogFormat format = load.expressions().format(line, value, UsePoint.REQUEST);
         draft.set(parameterName(name), format, condition(line, draft), line.keyword());
     }
@@ -94,12 +94,12 @@ final class FastCgiReader {
         return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }
 
-    private void header(Line line, Draft draft) throws Refusal {
+    private void header(Line line, Draft draft) throws InvalidLineException {
         String name = line.text("a header's name").toLowerCase(Locale.ROOT);
         draft.passedHeaders.add(new Rule<>(name, condition(line, draft), line.position()));
     }
 
-    private @Nullable Condition condition(Line line, Draft draft) throws Refusal {
+    private @Nullable Condition condition(Line line, Draft draft) throws InvalidLineException {
         return load.expressions().optionalCondition(line, draft.acls, UsePoint.REQUEST);
     }
 
@@ -109,14 +109,14 @@ final class FastCgiReader {
         private @Nullable String index;
         private @Nullable Pattern pathInfo;
         private boolean keepsConnections;
-        private boolean asks;
+        private boolean queriesValues;
         private boolean multiplexes;
         private int maxRequests = 1;
         private final List<Rule<Parameter>> parameters = new ArrayList<>();
         private final List<Rule<String>> passedHeaders = new ArrayList<>();
         private final List<LogTarget> errorLog = new ArrayList<>();
 
-        void set(String name, LogFormat value, @Nullable Condition condition, Word at) {
+        void set(String name, LogFormat value, @Nullable Condition condition, ConfigToken at) {
             parameters.add(new Rule<>(new Parameter(name, value), condition, at.position()));
         }
 
@@ -130,8 +130,8 @@ final class FastCgiReader {
                     parameters,
                     passedHeaders,
                     errorLog,
-                    asks || (multiplexes && maxRequests > 1)
-                            ? new FastCgiApp.Sharing(asks, multiplexes, maxRequests)
+                    queriesValues || (multiplexes && maxRequests > 1)
+                            ? new FastCgiApp.Multiplexing(queriesValues, multiplexes, maxRequests)
                             : null);
         }
     }

@@ -29,7 +29,7 @@ public interface FileResolver {
     sealed interface Content {
 
         /** The file's contents. */
-        record Octets(Bytes bytes) implements Content {}
+        record Data(Bytes bytes) implements Content {}
 
         /** The file cannot be read. @param reason text for a message, such as {@code No such file or directory} */
         record Unreadable(String reason) implements Content {}

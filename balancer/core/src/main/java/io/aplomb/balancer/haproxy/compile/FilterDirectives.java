@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.TraceFilter;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class FilterDirectives {
 
     private FilterDirectives() {}
 
-    static void register(Registry<ProxyDraft> registry, Load load) {
+    static void register(Registry<ProxyDraft> registry, LoadContext load) {
         registry.on("filter", (line, proxy) -> filter(line, proxy, load));
         registry.on("use-fcgi-app", FilterDirectives::application);
     }
@@ -28,7 +28,7 @@ final class FilterDirectives {
         return new TreeSet<>(Set.of(CACHE, COMPRESSION, FAST_CGI, TRACE));
     }
 
-    private static void filter(Line line, ProxyDraft proxy, Load load) throws Refusal {
+    private static void filter(Line line, ProxyDraft proxy, LoadContext load) throws InvalidLineException {
         switch (line.oneOf("filter", filters())) {
             case CACHE -> cache(line, proxy, load);
             case COMPRESSION -> CompressionDirectives.filter(line, proxy);
@@ -37,11 +37,11 @@ final class FilterDirectives {
         }
     }
 
-    private static void trace(Line line, ProxyDraft proxy) throws Refusal {
+    private static void trace(Line line, ProxyDraft proxy) throws InvalidLineException {
         String name = "TRACE";
-        Set<String> given = new HashSet<>();
+        Set<String> options = new HashSet<>();
         while (line.hasNext()) {
-            String word =
+            String token =
                     line.oneOf(
                             "parameter",
                             List.of(
@@ -50,19 +50,19 @@ final class FilterDirectives {
                                     "hexdump",
                                     "random-forwarding",
                                     "random-parsing"));
-            name = word.equals("name") ? line.text("a name") : name;
-            given.add(word);
+            name = token.equals("name") ? line.text("a name") : name;
+            options.add(token);
         }
         proxy.rules.traces.add(
                 new TraceFilter(
                         name + "/" + proxy.name(),
-                        given.contains("quiet"),
-                        given.contains("hexdump"),
-                        given.contains("random-forwarding") || given.contains("random-parsing")));
+                        options.contains("quiet"),
+                        options.contains("hexdump"),
+                        options.contains("random-forwarding") || options.contains("random-parsing")));
     }
 
     /** Handles {@code filter cache} (manual 9.4). The line declares the filter order, of which only one is supported. */
-    private static void cache(Line line, ProxyDraft proxy, Load load) throws Refusal {
+    private static void cache(Line line, ProxyDraft proxy, LoadContext load) throws InvalidLineException {
         String name = CacheReader.name(line, load);
         if (!proxy.http.cacheFilters.add(name)) {
             throw line.error(
@@ -76,9 +76,9 @@ final class FilterDirectives {
         }
     }
 
-    private static void application(Line line, ProxyDraft proxy) throws Refusal {
-        Word name = line.take("the name of an fcgi-app section");
-        Word other = proxy.backend.fastCgiApp;
+    private static void application(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken name = line.take("the name of an fcgi-app section");
+        ConfigToken other = proxy.backend.fastCgiApp;
         if (other != null && !other.is(name.text())) {
             throw line.error(
                     name, "a backend can have only one application, and it already uses '%s'".formatted(other.text()));

@@ -27,13 +27,13 @@ enum Flag {
     PREFER_LAST_SERVER("prefer-last-server"),
     SOCKET_STATS("socket-stats");
 
-    private final String word;
+    private final String keyword;
 
-    Flag(String word) {
-        this.word = word;
+    Flag(String keyword) {
+        this.keyword = keyword;
     }
 
-    String word() {
-        return word;
+    String keyword() {
+        return keyword;
     }
 }

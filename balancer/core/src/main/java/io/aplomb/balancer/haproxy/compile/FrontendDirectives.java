@@ -5,8 +5,8 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.UseBackend;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
@@ -15,10 +15,10 @@ final class FrontendDirectives {
 
     private static final int MAX_CAPTURE_CHARS = 65_535;
 
-    private final Load load;
+    private final LoadContext load;
     private final BindParameters binds;
 
-    FrontendDirectives(Load load) {
+    FrontendDirectives(LoadContext load) {
         this.load = load;
         this.binds = new BindParameters(load);
     }
@@ -77,16 +77,16 @@ final class FrontendDirectives {
     }
 
     /** Parses an address after the name on a {@code listen} line, which HAProxy accepted before 1.5. */
-    void inlineBind(Line line, ProxyDraft proxy) throws Refusal {
+    void inlineBind(Line line, ProxyDraft proxy) throws InvalidLineException {
         proxy.frontend.listens = true;
-        Word address = line.take("an address");
-        BindDraft bind = binds.started(line, address);
+        ConfigToken address = line.take("an address");
+        BindDraft bind = binds.ofAddresses(line, address);
         binds.parameters(line, bind);
         proxy.frontend.binds.add(bind);
     }
 
-    private void useBackend(Line line, ProxyDraft proxy) throws Refusal {
-        Word name = line.take("the name of a backend");
+    private void useBackend(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken name = line.take("the name of a backend");
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         proxy.frontend.useBackends.add(
                 new UseBackend(
@@ -103,7 +103,7 @@ final class FrontendDirectives {
         }
     }
 
-    private void monitorFail(Line line, ProxyDraft proxy) throws Refusal {
+    private void monitorFail(Line line, ProxyDraft proxy) throws InvalidLineException {
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
@@ -111,13 +111,13 @@ final class FrontendDirectives {
         proxy.frontend.monitorFail.add(condition);
     }
 
-    private static void header(Line line, List<Captures.Slot> slots) throws Refusal {
+    private static void header(Line line, List<Captures.Slot> slots) throws InvalidLineException {
         String name = line.text("a header name");
         slots.add(new Captures.Slot(name, length(line)));
         line.end();
     }
 
-    private static void cookie(Line line, ProxyDraft proxy) throws Refusal {
+    private static void cookie(Line line, ProxyDraft proxy) throws InvalidLineException {
         String name = line.text("a cookie name");
         // "NAME=" matches the exact name; without the equals sign, NAME is a prefix.
         boolean exact = name.endsWith("=");
@@ -127,7 +127,7 @@ final class FrontendDirectives {
         line.end();
     }
 
-    private static void declare(Line line, ProxyDraft proxy) throws Refusal {
+    private static void declare(Line line, ProxyDraft proxy) throws InvalidLineException {
         String side = line.oneOf("side", List.of("request", "response"));
         Captures.Slot slot = new Captures.Slot(null, length(line));
         line.end();
@@ -138,7 +138,7 @@ final class FrontendDirectives {
         }
     }
 
-    private static int length(Line line) throws Refusal {
+    private static int length(Line line) throws InvalidLineException {
         line.oneOf("word", List.of("len"));
         return line.integer("a length", 1, MAX_CAPTURE_CHARS);
     }

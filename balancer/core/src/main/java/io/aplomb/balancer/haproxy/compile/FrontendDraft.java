@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.UseBackend;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,21 +27,21 @@ final class FrontendDraft {
     int rateLimitSessions;
     int backlog;
     SocketDraft sockets = new SocketDraft();
-    @Nullable Word defaultBackend;
+    @Nullable ConfigToken defaultBackend;
     final List<UseBackend> useBackends = new ArrayList<>();
 
     /** The literal backend names of {@code use_backend} lines. */
-    final List<Word> namedBackends = new ArrayList<>();
+    final List<ConfigToken> namedBackends = new ArrayList<>();
 
     /** The first {@code use_backend} line whose condition reads an HTTP request. */
-    @Nullable Word httpRoutingAt;
+    @Nullable ConfigToken httpRoutingAt;
 
     final List<Captures.Slot> requestCaptures = new ArrayList<>();
     final List<Captures.Slot> responseCaptures = new ArrayList<>();
     Captures.@Nullable Cookie cookieCapture;
     @Nullable String monitorUri;
     final List<Condition> monitorFail = new ArrayList<>();
-    @Nullable Word uniqueIdFormat;
+    @Nullable ConfigToken uniqueIdFormat;
     @Nullable String uniqueIdHeader;
 
     void shareCertificates() {
@@ -54,9 +54,9 @@ final class FrontendDraft {
     void shareThreads() {
         Map<List<EndpointSpec>, Set<Integer>> byAddress = new HashMap<>();
         for (BindDraft bind : binds) {
-            Set<Integer> former = byAddress.put(bind.endpoints, bind.threads);
-            if (former != null && !bind.threads.isEmpty()) {
-                bind.threads.addAll(former);
+            Set<Integer> previous = byAddress.put(bind.endpoints, bind.threads);
+            if (previous != null && !bind.threads.isEmpty()) {
+                bind.threads.addAll(previous);
             }
         }
     }

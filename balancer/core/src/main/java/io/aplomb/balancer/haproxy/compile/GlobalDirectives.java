@@ -4,10 +4,10 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Handlers for the {@code global} directives on the process, its limits and its logs (manual 3.1). */
@@ -17,9 +17,9 @@ final class GlobalDirectives {
     static final int MAX_THREADS = 1_024;
     private static final int MAX_SPREAD_PERCENT = 50;
 
-    private final Load load;
+    private final LoadContext load;
 
-    GlobalDirectives(Load load) {
+    GlobalDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -36,16 +36,16 @@ final class GlobalDirectives {
         registry.on("debug", (line, global) -> global.debug = true);
         registry.on(
                 "pidfile",
-                (line, global) -> global.pidFile = Octets.decodeUtf8(only(line, "a path")));
-        registry.on("user", (line, global) -> global.user = only(line, "a user name"));
-        registry.on("group", (line, global) -> global.group = only(line, "a group name"));
+                (line, global) -> global.pidFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
+        registry.on("user", (line, global) -> global.user = soleArgument(line, "a user name"));
+        registry.on("group", (line, global) -> global.group = soleArgument(line, "a group name"));
         registry.on("uid", (line, global) -> global.uid = number(line, "a user number"));
         registry.on("gid", (line, global) -> global.gid = number(line, "a group number"));
-        registry.on("node", (line, global) -> global.node = only(line, "a name"));
+        registry.on("node", (line, global) -> global.node = soleArgument(line, "a name"));
         registry.on(
                 "description",
-                (line, global) -> global.description = Octets.decodeUtf8(line.restText("a text")));
-        registry.on("localpeer", (line, global) -> global.localPeer = only(line, "a peer name"));
+                (line, global) -> global.description = ByteStrings.decodeUtf8(line.restText("a text")));
+        registry.on("localpeer", (line, global) -> global.localPeer = soleArgument(line, "a peer name"));
         registry.on("external-check", (line, global) -> global.externalCheck = true);
         registry.on("zero-warning", (line, global) -> global.zeroWarning = true);
         registry.on("default-path", this::defaultPath);
@@ -61,11 +61,11 @@ final class GlobalDirectives {
                 (line, global) -> global.hardStopAfterMs = line.timeMs("a time"));
         registry.on(
                 "server-state-file",
-                (line, global) -> global.serverStateFile = Octets.decodeUtf8(only(line, "a path")));
+                (line, global) -> global.serverStateFile = ByteStrings.decodeUtf8(soleArgument(line, "a path")));
         registry.on(
                 "server-state-base",
                 (line, global) ->
-                        global.serverStateBase = Octets.decodeUtf8(only(line, "a directory")));
+                        global.serverStateBase = ByteStrings.decodeUtf8(soleArgument(line, "a directory")));
     }
 
     private static void limits(Registry<GlobalDraft> registry) {
@@ -120,12 +120,12 @@ final class GlobalDirectives {
                         global.logTargets.clear();
                         global.forwardTargets.clear();
                     } else {
-                        LogLines.Written written = logs.read(line);
-                        global.logTargets.add(written.target());
-                        global.forwardTargets.add(written.forwarding());
+                        LogLines.Parsed parsed = logs.read(line);
+                        global.logTargets.add(parsed.target());
+                        global.forwardTargets.add(parsed.forwarding());
                     }
                 });
-        registry.on("log-tag", (line, global) -> global.logTag = only(line, "a tag"));
+        registry.on("log-tag", (line, global) -> global.logTag = soleArgument(line, "a tag"));
         registry.on(
                 "log-send-hostname",
                 (line, global) -> {
@@ -166,7 +166,7 @@ final class GlobalDirectives {
                 });
     }
 
-    private static VariableTarget processVariable(Line line, Word name) throws Refusal {
+    private static VariableTarget processVariable(Line line, ConfigToken name) throws InvalidLineException {
         if (!name.text().startsWith("proc.")) {
             throw line.error(
                     name,
@@ -177,13 +177,13 @@ final class GlobalDirectives {
     }
 
     /** Handles {@code default-path current|config|parent|origin DIRECTORY}. */
-    private void defaultPath(Line line, GlobalDraft global) throws Refusal {
+    private void defaultPath(Line line, GlobalDraft global) throws InvalidLineException {
         String origin = line.oneOf("origin", List.of("current", "config", "parent", "origin"));
         String file = line.position().file();
         String ofFile = file.substring(0, Math.max(0, file.lastIndexOf('/')));
         String ofConfig = ofFile.isEmpty() ? "." : ofFile;
         load.paths()
-                .beginAt(
+                .setBaseDirectory(
                         switch (origin) {
                             case "config" -> ofConfig;
                             case "parent" -> ofConfig + "/..";
@@ -193,15 +193,15 @@ final class GlobalDirectives {
         line.end();
     }
 
-    private void statsTimeout(Line line, GlobalDraft global) throws Refusal {
+    private void statsTimeout(Line line, GlobalDraft global) throws InvalidLineException {
         global.statsTimeoutMs = line.timeMs("a time");
         line.end();
     }
 
-    private void unixBind(Line line, GlobalDraft global) throws Refusal {
+    private void unixBind(Line line, GlobalDraft global) throws InvalidLineException {
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "prefix" -> global.unixBindPrefix = line.text("a path prefix");
                 case "mode" -> global.unixBindMode = line.octal("a mode such as 660");
                 case "uid" -> {
@@ -216,19 +216,19 @@ final class GlobalDirectives {
                 }
                 default ->
                         throw line.unknown(
-                                word,
+                                token,
                                 "'unix-bind' parameter",
                                 List.of("prefix", "mode", "user", "uid", "group", "gid"));
             }
         }
     }
 
-    private static int number(Line line, String expected) throws Refusal {
+    private static int number(Line line, String expected) throws InvalidLineException {
         return line.integer(expected, 0, Integer.MAX_VALUE);
     }
 
     /** Consumes the sole argument of a directive. */
-    static String only(Line line, String expected) throws Refusal {
+    static String soleArgument(Line line, String expected) throws InvalidLineException {
         String text = line.text(expected);
         line.end();
         return text;

@@ -108,7 +108,7 @@ final class GlobalDraft {
     int bufferSizeBytes = Tuning.DEFAULT.bufferSizeBytes();
     int maxRewriteBytes = Tuning.DEFAULT.maxRewriteBytes();
     boolean boundsRewrites;
-    int stickCounters = CounterActions.USUAL_COUNTERS;
+    int stickCounters = CounterActions.DEFAULT_COUNTERS;
     int maxHeaders = Tuning.DEFAULT.maxHeaders();
     int cookieLength = Tuning.DEFAULT.cookieLength();
     int logUriBytes = Tuning.DEFAULT.logUriBytes();

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +54,8 @@ final class GlobalTlsDirectives {
                                     line,
                                     global.bindFlags,
                                     new Bounds(global.bindMinVersion, global.bindMaxVersion));
-                    global.bindMinVersion = bounds.least;
-                    global.bindMaxVersion = bounds.most;
+                    global.bindMinVersion = bounds.min;
+                    global.bindMaxVersion = bounds.max;
                 });
         registry.on(
                 "ssl-default-server-options",
@@ -65,43 +65,43 @@ final class GlobalTlsDirectives {
                                     line,
                                     global.serverFlags,
                                     new Bounds(global.serverMinVersion, global.serverMaxVersion));
-                    global.serverMinVersion = bounds.least;
-                    global.serverMaxVersion = bounds.most;
+                    global.serverMinVersion = bounds.min;
+                    global.serverMaxVersion = bounds.max;
                 });
     }
 
     private static final class Bounds {
-        @Nullable String least;
-        @Nullable String most;
+        @Nullable String min;
+        @Nullable String max;
 
-        Bounds(@Nullable String least, @Nullable String most) {
-            this.least = least;
-            this.most = most;
+        Bounds(@Nullable String min, @Nullable String max) {
+            this.min = min;
+            this.max = max;
         }
     }
 
-    private static Bounds options(Line line, List<String> flags, Bounds bounds) throws Refusal {
+    private static Bounds options(Line line, List<String> flags, Bounds bounds) throws InvalidLineException {
 
         while (line.hasNext()) {
-            Word word = line.take("an option");
-            String text = word.text();
+            ConfigToken token = line.take("an option");
+            String text = token.text();
             if (text.equals("ssl-min-ver")) {
-                bounds.least = TlsVersions.read(line);
+                bounds.min = TlsVersions.read(line);
             } else if (text.equals("ssl-max-ver")) {
-                bounds.most = TlsVersions.read(line);
+                bounds.max = TlsVersions.read(line);
             } else if (text.startsWith("force-tlsv1")) {
-                bounds.least = TlsVersions.ofSuffix(text.substring("force-".length()));
-                bounds.most = bounds.least;
+                bounds.min = TlsVersions.ofSuffix(text.substring("force-".length()));
+                bounds.max = bounds.min;
             } else if (text.equals("no-tlsv13")) {
-                bounds.most = "TLSv1.2";
+                bounds.max = "TLSv1.2";
             } else if (text.startsWith("no-tlsv1")) {
-                bounds.least =
+                bounds.min =
                         TlsVersions.above(
-                                TlsVersions.ofSuffix(text.substring("no-".length())), bounds.least);
+                                TlsVersions.ofSuffix(text.substring("no-".length())), bounds.min);
             } else if (FLAGS.contains(text)) {
                 flags.add(text);
             } else if (!text.equals("no-sslv3")) {
-                throw line.unknown(word, "TLS option", KNOWN);
+                throw line.unknown(token, "TLS option", KNOWN);
             }
         }
         return bounds;

@@ -13,8 +13,8 @@ public final class HandledKeywords {
 
     /** Returns the keywords that have a handler, by scope. */
     public static Map<Scope, Set<String>> all() {
-        Load load =
-                new Load(
+        LoadContext load =
+                new LoadContext(
                         new Paths(new RelativeFiles(NoFiles.INSTANCE)),
                         LoadOptions.forHost("localhost"),
                         new Diagnostics(),

@@ -34,7 +34,7 @@ public final class HaproxyConfig {
                         ReadOptions.FEATURES,
                         ReadOptions.LANGUAGE_VERSION,
                         options.showsDiagLines(),
-                        options.peerGiven());
+                        options.hasExplicitPeer());
         ConfigTree tree = ConfigReader.read(sources, reading, diagnostics);
         @Nullable ProxyConfig config =
                 new Compiler(files, options, diagnostics).in(tree.environment()).compile(tree);

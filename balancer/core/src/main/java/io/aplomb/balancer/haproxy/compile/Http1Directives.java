@@ -1,17 +1,17 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
 import java.util.Locale;
 
 /** Handlers for the {@code h1-*} compatibility directives in {@code global} (manual 3.1). */
 final class Http1Directives {
-    private final Load load;
+    private final LoadContext load;
 
-    Http1Directives(Load load) {
+    Http1Directives(LoadContext load) {
         this.load = load;
     }
 
@@ -27,7 +27,7 @@ final class Http1Directives {
         registry.on("h1-dialect", (line, global) -> global.dialect = dialect(line));
     }
 
-    private static Dialect dialect(Line line) throws Refusal {
+    private static Dialect dialect(Line line) throws InvalidLineException {
         return switch (line.text("haproxy or rfc")) {
             case "haproxy" -> Dialect.HAPROXY;
             case "rfc" -> Dialect.RFC;
@@ -35,23 +35,23 @@ final class Http1Directives {
         };
     }
 
-    private void file(Line line, GlobalDraft global) throws Refusal {
-        Word path = line.take("a file");
+    private void file(Line line, GlobalDraft global) throws InvalidLineException {
+        ConfigToken path = line.take("a file");
         for (String entry :
-                Octets.text(load.paths().bytes(line, path).toArray())
+                ByteStrings.text(load.paths().bytes(line, path).toArray())
                         .lines()
                         .map(String::strip)
                         .toList()) {
             if (entry.isEmpty() || entry.startsWith("#")) {
                 continue;
             }
-            String[] words = entry.split("\\s+", 2);
-            add(line, global, words[0], words.length < 2 ? "" : words[1]);
+            String[] columns = entry.split("\\s+", 2);
+            add(line, global, columns[0], columns.length < 2 ? "" : columns[1]);
         }
     }
 
     private static void add(Line line, GlobalDraft global, String name, String spelling)
-            throws Refusal {
+            throws InvalidLineException {
         if (!FieldName.isValid(spelling) || !spelling.equalsIgnoreCase(name)) {
             throw line.error(
                     line.last(),

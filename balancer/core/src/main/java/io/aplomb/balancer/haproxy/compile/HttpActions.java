@@ -6,8 +6,8 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.PacketMark;
 import io.aplomb.balancer.model.Reply;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +19,12 @@ final class HttpActions {
     private static final int TARPIT_STATUS = 500;
     private static final int MAX_CAPTURE_CHARS = 65_535;
 
-    private final Load load;
+    private final LoadContext load;
     private final ReplyReader replies;
     private final RedirectReader redirects;
     private final CounterActions counters;
 
-    HttpActions(Load load, ReplyReader replies) {
+    HttpActions(LoadContext load, ReplyReader replies) {
         this.load = load;
         this.replies = replies;
         this.redirects = new RedirectReader(load);
@@ -47,7 +47,7 @@ final class HttpActions {
     }
 
     /** Registers the actions that end the processing of a message, and {@code set-timeout}. */
-    void endings(ActionTable<HttpAction> table) {
+    void terminalActions(ActionTable<HttpAction> table) {
         table.on(
                 "deny",
                 (line, site) ->
@@ -109,50 +109,50 @@ final class HttpActions {
     }
 
     /** Parses {@code wait-for-body time T [at-least N]}. */
-    static HttpAction waitForBody(Line line, RuleSite site) throws Refusal {
+    static HttpAction waitForBody(Line line, RuleSite site) throws InvalidLineException {
         line.oneOf("word", List.of("time"));
         long timeMs = line.timeMs("a time");
         long atLeast = line.takeIf("at-least") ? line.size("a size", Integer.MAX_VALUE) : 0;
         return new HttpAction.WaitForBody(timeMs, atLeast);
     }
 
-    private SampleExpression expression(Line line, RuleSite site) throws Refusal {
+    private SampleExpression expression(Line line, RuleSite site) throws InvalidLineException {
         return load.expressions().expression(line, site.point());
     }
 
-    private HttpAction setVariable(Line line, RuleSite site) throws Refusal {
+    private HttpAction setVariable(Line line, RuleSite site) throws InvalidLineException {
         VariableTarget target = CounterActions.target(line, site);
         return new HttpAction.SetVariable(target, expression(line, site), null);
     }
 
-    private HttpAction setVariableFormat(Line line, RuleSite site) throws Refusal {
+    private HttpAction setVariableFormat(Line line, RuleSite site) throws InvalidLineException {
         VariableTarget target = CounterActions.target(line, site);
         LogFormat format = load.expressions().data(line, site.point());
         return new HttpAction.SetVariable(target, null, format);
     }
 
-    private static HttpAction strictMode(Line line, RuleSite site) throws Refusal {
+    private static HttpAction strictMode(Line line, RuleSite site) throws InvalidLineException {
         return new HttpAction.StrictMode(line.oneOf("mode", List.of("on", "off")).equals("on"));
     }
 
-    private static HttpAction logLevel(Line line, RuleSite site) throws Refusal {
+    private static HttpAction logLevel(Line line, RuleSite site) throws InvalidLineException {
         return new HttpAction.SetLogLevel(level(line));
     }
 
     /** Parses a log level, which may be {@link LogLines#SILENT}. */
-    static int level(Line line) throws Refusal {
-        Word word = line.take("a log level");
-        int level = LogLines.levelNumber(word.text());
+    static int level(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a log level");
+        int level = LogLines.levelNumber(token.text());
         if (level < LogLines.SILENT) {
             throw line.error(
-                    word,
-                    "unknown log level '%s'".formatted(word.text()),
+                    token,
+                    "unknown log level '%s'".formatted(token.text()),
                     "expected emerg alert crit err warning notice info debug or silent");
         }
         return level;
     }
 
-    private HttpAction capture(Line line, RuleSite site) throws Refusal {
+    private HttpAction capture(Line line, RuleSite site) throws InvalidLineException {
         SampleExpression value = expression(line, site);
         if (line.takeIf("id")) {
             return new HttpAction.Capture(
@@ -173,7 +173,7 @@ final class HttpActions {
     void tracking(ActionTable<HttpAction> table) {
         table.onNumbered(
                 "track-sc",
-                CounterActions.USUAL_COUNTERS,
+                CounterActions.DEFAULT_COUNTERS,
                 (line, site) -> {
                     int counter = counters.counter(line, site);
                     CounterActions.Tracked tracked = counters.tracked(line, site);
@@ -211,24 +211,24 @@ final class HttpActions {
 
     /** Registers the actions that mark packets to the client. */
     void marks(ActionTable<HttpAction> table) {
-        for (String word : List.of("set-tos", "set-fc-tos")) {
-            mark(table, word, PacketMark.Kind.TRAFFIC_CLASS);
+        for (String token : List.of("set-tos", "set-fc-tos")) {
+            mark(table, token, PacketMark.Kind.TRAFFIC_CLASS);
         }
-        for (String word : List.of("set-mark", "set-fc-mark")) {
-            mark(table, word, PacketMark.Kind.FIREWALL_MARK);
+        for (String token : List.of("set-mark", "set-fc-mark")) {
+            mark(table, token, PacketMark.Kind.FIREWALL_MARK);
         }
     }
 
-    private void mark(ActionTable<HttpAction> table, String word, PacketMark.Kind kind) {
-        table.on(word, (line, site) -> new HttpAction.MarkPackets(counters.mark(line, site, kind)));
+    private void mark(ActionTable<HttpAction> table, String token, PacketMark.Kind kind) {
+        table.on(token, (line, site) -> new HttpAction.MarkPackets(counters.mark(line, site, kind)));
     }
 
-    private static HttpAction authenticate(Line line, RuleSite site) throws Refusal {
+    private static HttpAction authenticate(Line line, RuleSite site) throws InvalidLineException {
         @Nullable String realm = line.takeIf("realm") ? line.text("a realm") : null;
         return new HttpAction.Authenticate(realm);
     }
 
-    private HttpAction setTimeout(Line line, RuleSite site) throws Refusal {
+    private HttpAction setTimeout(Line line, RuleSite site) throws InvalidLineException {
         boolean tunnel = line.oneOf("timeout", List.of("server", "tunnel")).equals("tunnel");
         if (!line.peek().isEmpty() && Character.isDigit(line.peek().charAt(0))) {
             return new HttpAction.SetTimeout(tunnel, null, line.timeMs("a time"));
@@ -236,17 +236,17 @@ final class HttpActions {
         return new HttpAction.SetTimeout(tunnel, expression(line, site), 0);
     }
 
-    private static HttpAction service(Line line, RuleSite site) throws Refusal {
-        Word word = line.take("a service");
-        if (word.is("prometheus-exporter")) {
+    private static HttpAction service(Line line, RuleSite site) throws InvalidLineException {
+        ConfigToken token = line.take("a service");
+        if (token.is("prometheus-exporter")) {
             return new HttpAction.PrometheusExporter();
         }
-        if (word.is("stub-status")) {
+        if (token.is("stub-status")) {
             return new HttpAction.StubStatus();
         }
         throw line.error(
-                word,
-                "service '%s' is not available".formatted(word.text()),
+                token,
+                "service '%s' is not available".formatted(token.text()),
                 "expected prometheus-exporter or stub-status");
     }
 

@@ -3,21 +3,21 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Handlers for {@code http-check ...} (manual 4.2 "http-check"). */
 final class HttpCheckDirectives {
 
-    private static final List<String> SEND_WORDS =
+    private static final List<String> SEND_PARAMETERS =
             List.of("meth", "uri", "uri-lf", "ver", "hdr", "body", "body-lf", "comment");
 
-    private final Load load;
+    private final LoadContext load;
     private final CheckRules rules;
 
-    HttpCheckDirectives(Load load) {
+    HttpCheckDirectives(LoadContext load) {
         this.load = load;
         this.rules = new CheckRules(load);
     }
@@ -55,7 +55,7 @@ final class HttpCheckDirectives {
         }
     }
 
-    private void send(Line line, ProxyDraft proxy) throws Refusal {
+    private void send(Line line, ProxyDraft proxy) throws InvalidLineException {
         CheckDraft check = proxy.backend.check;
         String method = null;
         LogFormat uri = null;
@@ -64,8 +64,8 @@ final class HttpCheckDirectives {
         LogFormat body = null;
         String comment = null;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "meth" -> method = line.text("a method");
                 case "uri" -> uri = Expressions.literal(line.text("a URI"));
                 case "uri-lf" ->
@@ -80,7 +80,7 @@ final class HttpCheckDirectives {
                 case "body" -> body = Expressions.literal(line.text("a body"));
                 case "body-lf" -> body = rules.format(line);
                 case "comment" -> comment = line.text("a text");
-                default -> throw line.unknown(word, "'http-check send' parameter", SEND_WORDS);
+                default -> throw line.unknown(token, "'http-check send' parameter", SEND_PARAMETERS);
             }
         }
         CheckDraft.HttpRequest request =
@@ -88,9 +88,9 @@ final class HttpCheckDirectives {
         check.send(request, comment);
     }
 
-    private CheckStep.Field field(Line line) throws Refusal {
+    private CheckStep.Field field(Line line) throws InvalidLineException {
         String name = line.text("a header name");
-        Word value = line.take("a value");
+        ConfigToken value = line.take("a value");
         return new CheckStep.Field(
                 name, load.expressions().format(line, value, UsePoint.HEALTH_CHECK));
     }

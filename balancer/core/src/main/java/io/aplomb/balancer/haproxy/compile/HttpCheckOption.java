@@ -4,17 +4,17 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.HealthCheck;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Handler for all forms of {@code option httpchk} (manual 4.2 "option httpchk"). */
 final class HttpCheckOption {
 
-    private final Load load;
+    private final LoadContext load;
 
-    HttpCheckOption(Load load) {
+    HttpCheckOption(LoadContext load) {
         this.load = load;
     }
 
@@ -30,20 +30,20 @@ final class HttpCheckOption {
                 });
     }
 
-    private CheckDraft.HttpRequest request(Line line) throws Refusal {
+    private CheckDraft.HttpRequest request(Line line) throws InvalidLineException {
         if (!line.hasNext()) {
             return CheckDraft.HttpRequest.DEFAULT;
         }
-        Word first = line.take("a method or URI");
+        ConfigToken first = line.take("a method or URI");
         if (!line.hasNext()) {
             return new CheckDraft.HttpRequest(null, uri(line, first), null, List.of(), null);
         }
-        Word uri = line.take("a URI");
+        ConfigToken uri = line.take("a URI");
         String method = first.text();
         if (!line.hasNext()) {
             return new CheckDraft.HttpRequest(method, uri(line, uri), null, List.of(), null);
         }
-        Word version = line.take("a version");
+        ConfigToken version = line.take("a version");
         if (line.hasNext() && !version.text().contains("\r\n")) {
             line.end();
         }
@@ -53,9 +53,9 @@ final class HttpCheckOption {
         String[] parts = text.replace("\\r\\n", "\r\n").split("\r\n\r\n", 2);
         String[] head = parts[0].split("\r?\n");
         List<CheckStep.Field> fields = new ArrayList<>();
-        StringBuilder today = new StringBuilder();
+        StringBuilder modernForm = new StringBuilder();
         for (int i = 1; i < head.length; i++) {
-            fields.add(field(line, version, head[i], today));
+            fields.add(field(line, version, head[i], modernForm));
         }
         String body = parts.length > 1 ? parts[1] : "";
         if (head.length > 1 || !body.isEmpty()) {
@@ -67,7 +67,7 @@ final class HttpCheckOption {
                                     method,
                                     uri.text(),
                                     head[0],
-                                    today,
+                                    modernForm,
                                     body.isEmpty() ? "" : " body \"" + body + "\""));
         }
         return new CheckDraft.HttpRequest(
@@ -78,32 +78,32 @@ final class HttpCheckOption {
                 body.isEmpty() ? null : Expressions.literal(body));
     }
 
-    private CheckStep.Field field(Line line, Word at, String text, StringBuilder today)
-            throws Refusal {
+    private CheckStep.Field field(Line line, ConfigToken at, String text, StringBuilder modernForm)
+            throws InvalidLineException {
         int colon = text.indexOf(':');
         if (colon <= 0) {
             throw line.error(at, "'%s' is not a header".formatted(text));
         }
         String name = text.substring(0, colon).strip();
         String value = text.substring(colon + 1).strip();
-        today.append(" hdr ").append(name).append(' ');
-        today.append(value.contains(" ") ? '"' + value + '"' : value);
+        modernForm.append(" hdr ").append(name).append(' ');
+        modernForm.append(value.contains(" ") ? '"' + value + '"' : value);
         return new CheckStep.Field(
                 name,
                 load.expressions()
                         .format(
                                 line,
-                                new Word(value, false, at.position(), at.width()),
+                                new ConfigToken(value, false, at.position(), at.width()),
                                 UsePoint.HEALTH_CHECK));
     }
 
-    private static LogFormat uri(Line line, Word word) {
-        if (word.text().startsWith("/server-status")) {
+    private static LogFormat uri(Line line, ConfigToken token) {
+        if (token.text().startsWith("/server-status")) {
             line.notice(
-                    word,
+                    token,
                     "'/server-status' is a page of Apache httpd: a server without it"
  + " returns 404 and is marked down");
         }
-        return Expressions.literal(word.text());
+        return Expressions.literal(token.text());
     }
 }

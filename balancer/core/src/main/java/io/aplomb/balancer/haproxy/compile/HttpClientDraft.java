@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.HttpClientSettings;
 import io.aplomb.balancer.model.Resolvers;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ final class HttpClientDraft {
 
     private @Nullable String caFile;
     private boolean verifies = true;
-    private @Nullable Word resolvers;
+    private @Nullable ConfigToken resolvers;
     private @Nullable Boolean prefersV4;
 
     static void register(Registry<GlobalDraft> registry) {

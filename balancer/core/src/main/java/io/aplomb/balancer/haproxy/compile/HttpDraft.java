@@ -43,7 +43,7 @@ final class HttpDraft {
 
     /** Builds the settings. @param forFastCgi whether the backend is a FastCGI application, which cannot distinguish {@code a-b} from {@code a_b} (manual 4.2 "option http-restrict-req-hdr-names") */
     HttpSettings build(Set<Flag> flags, boolean forFastCgi) {
-        HeaderNames usual = forFastCgi ? HeaderNames.DELETE : HeaderNames.PRESERVE;
+        HeaderNames defaultPolicy = forFastCgi ? HeaderNames.DELETE : HeaderNames.PRESERVE;
         return new HttpSettings(
                 connectionMode,
                 forwardFor,
@@ -64,7 +64,7 @@ final class HttpDraft {
                 flags.contains(Flag.INDEPENDENT_STREAMS),
                 maxKeepAliveQueue,
                 maxPrivateConnections,
-                headerNames == null ? usual : headerNames,
+                headerNames == null ? defaultPolicy : headerNames,
                 serverNameHeader,
                 compression == null ? null : compression.build());
     }

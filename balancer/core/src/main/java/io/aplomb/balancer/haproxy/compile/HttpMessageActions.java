@@ -4,8 +4,8 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.HttpAction.NormalizeUri.Normalizer;
 import io.aplomb.balancer.model.HttpAction.TargetPart;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** Parsers for the actions that modify a message's headers, target, method or status (manual 4.2). */
 final class HttpMessageActions {
 
-    private static final int LEAST_STATUS = 100;
-    private static final int MOST_STATUS = 999;
+    private static final int MIN_STATUS = 100;
+    private static final int MAX_STATUS = 999;
 
-    private final Load load;
+    private final LoadContext load;
 
-    HttpMessageActions(Load load) {
+    HttpMessageActions(LoadContext load) {
         this.load = load;
     }
 
@@ -54,11 +54,11 @@ final class HttpMessageActions {
                 (line, site) -> new HttpAction.SetMethod(format(line, site, "a method")));
     }
 
-    private static HttpAction normalizeUri(Line line, RuleSite site) throws Refusal {
+    private static HttpAction normalizeUri(Line line, RuleSite site) throws InvalidLineException {
         List<String> known =
-                Arrays.stream(Normalizer.values()).map(HttpMessageActions::word).toList();
-        String word = line.oneOf("normalizer", known);
-        Normalizer normalizer = Normalizer.values()[known.indexOf(word)];
+                Arrays.stream(Normalizer.values()).map(HttpMessageActions::keyword).toList();
+        String argument = line.oneOf("normalizer", known);
+        Normalizer normalizer = Normalizer.values()[known.indexOf(argument)];
         boolean option =
                 switch (normalizer) {
                     case PATH_STRIP_DOTDOT -> line.takeIf("full");
@@ -68,7 +68,7 @@ final class HttpMessageActions {
         return new HttpAction.NormalizeUri(normalizer, option);
     }
 
-    private static String word(Normalizer normalizer) {
+    private static String keyword(Normalizer normalizer) {
         return normalizer.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -77,18 +77,18 @@ final class HttpMessageActions {
         table.on(
                 "set-status",
                 (line, site) -> {
-                    int status = line.integer("a status", LEAST_STATUS, MOST_STATUS);
+                    int status = line.integer("a status", MIN_STATUS, MAX_STATUS);
                     @Nullable String reason = line.takeIf("reason") ? line.text("a reason") : null;
                     return new HttpAction.SetStatus(status, reason);
                 });
     }
 
-    private void part(ActionTable<HttpAction> table, String word, TargetPart part) {
+    private void part(ActionTable<HttpAction> table, String argument, TargetPart part) {
         table.on(
-                "set-" + word,
-                (line, site) -> new HttpAction.SetTarget(part, format(line, site, "a " + word)));
+                "set-" + argument,
+                (line, site) -> new HttpAction.SetTarget(part, format(line, site, "a " + argument)));
         table.on(
-                "replace-" + word,
+                "replace-" + argument,
                 (line, site) -> {
                     Pattern pattern = load.expressions().pattern(line, false);
                     return new HttpAction.ReplaceTarget(
@@ -96,15 +96,15 @@ final class HttpMessageActions {
                 });
     }
 
-    private HttpAction replaceHeader(Line line, RuleSite site, boolean eachValue) throws Refusal {
+    private HttpAction replaceHeader(Line line, RuleSite site, boolean eachValue) throws InvalidLineException {
         String name = name(line);
         Pattern pattern = load.expressions().pattern(line, false);
         return new HttpAction.ReplaceHeader(
                 name, pattern, format(line, site, "a replacement"), eachValue);
     }
 
-    private static HttpAction deleteHeader(Line line, RuleSite site) throws Refusal {
-        Word name = line.take("a header name");
+    private static HttpAction deleteHeader(Line line, RuleSite site) throws InvalidLineException {
+        ConfigToken name = line.take("a header name");
         HttpAction.DeleteHeader.NameMatch match = HttpAction.DeleteHeader.NameMatch.STR;
         if (line.takeIf("-m")) {
             String method = line.oneOf("match", List.of("str", "beg", "end", "sub", "reg"));
@@ -118,28 +118,28 @@ final class HttpMessageActions {
     }
 
     /** Parses and validates a header name. */
-    static String name(Line line) throws Refusal {
-        Word word = line.take("a header name");
-        String name = word.text().replaceFirst("(?<=.):$", "");
-        if (!word.is(name)) {
+    static String name(Line line) throws InvalidLineException {
+        ConfigToken argument = line.take("a header name");
+        String name = argument.text().replaceFirst("(?<=.):$", "");
+        if (!argument.is(name)) {
             line.warning(
-                    word, "the header is taken to be '%s'".formatted(name), "leave out the colon");
+                    argument, "the header is taken to be '%s'".formatted(name), "leave out the colon");
         }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             // A header name is a token (RFC 9110 section 5.6.2).
-            boolean token = c > ' ' && c < 127 && "()<>@,;:\\\"/[]?={}".indexOf(c) < 0;
-            if (!token) {
+            boolean tokenChar = c > ' ' && c < 127 && "()<>@,;:\\\"/[]?={}".indexOf(c) < 0;
+            if (!tokenChar) {
                 throw line.error(
-                        word,
-                        "'%s' cannot be the name of a header".formatted(word.text()),
+                        argument,
+                        "'%s' cannot be the name of a header".formatted(argument.text()),
                         "use a plain name");
             }
         }
         return name;
     }
 
-    private LogFormat format(Line line, RuleSite site, String expected) throws Refusal {
+    private LogFormat format(Line line, RuleSite site, String expected) throws InvalidLineException {
         return load.expressions().format(line, line.take(expected), site.point());
     }
 }

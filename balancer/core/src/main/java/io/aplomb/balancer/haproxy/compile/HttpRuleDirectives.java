@@ -6,8 +6,8 @@ import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Reply;
 import io.aplomb.balancer.model.Rule;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.Set;
 /** Handlers for {@code http-request}, {@code http-response}, {@code http-after-response}, {@code redirect}, {@code http-error} and {@code stats http-request} (manual 4.2). */
 final class HttpRuleDirectives {
 
-    private final Load load;
+    private final LoadContext load;
     private final RedirectReader redirects;
     private final ReplyReader replies;
     private final ActionTable<HttpAction> request = new ActionTable<>("http-request");
@@ -23,7 +23,7 @@ final class HttpRuleDirectives {
     private final ActionTable<HttpAction> afterResponse = new ActionTable<>("http-after-response");
     private final ActionTable<HttpAction> statistics = new ActionTable<>("stats http-request");
 
-    HttpRuleDirectives(Load load, ErrorDirectives errors) {
+    HttpRuleDirectives(LoadContext load, ErrorDirectives errors) {
         this.load = load;
         this.redirects = new RedirectReader(load);
         this.replies = new ReplyReader(load, errors);
@@ -36,8 +36,8 @@ final class HttpRuleDirectives {
         var patterns = new PatternActions(load);
         patterns.maps(List.of(request, response, afterResponse));
         patterns.additions(List.of(request, response));
-        actions.endings(request);
-        actions.endings(response);
+        actions.terminalActions(request);
+        actions.terminalActions(response);
         actions.nice(request);
         actions.nice(response);
         actions.requests(request);
@@ -51,7 +51,7 @@ final class HttpRuleDirectives {
         response.on(
                 "cache-store",
                 (line, _) -> new HttpAction.CacheStore(CacheReader.name(line, load)));
-        new WaitingActions(load).http(request);
+        new RequestFlowActions(load).http(request);
         request.on("wait-for-body", HttpActions::waitForBody);
         response.on("wait-for-body", HttpActions::waitForBody);
         HttpMessageActions.status(response);
@@ -100,24 +100,24 @@ final class HttpRuleDirectives {
 
     private Rule<HttpAction> rule(
             Line line, ProxyDraft proxy, ActionTable<HttpAction> table, UsePoint point)
-            throws Refusal {
+            throws InvalidLineException {
         HttpAction action = table.read(line, proxy, point);
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         proxy.rules.noteHttpRule(line.keyword());
         return new Rule<>(action, condition, line.position());
     }
 
-    private void redirect(Line line, ProxyDraft proxy) throws Refusal {
+    private void redirect(Line line, ProxyDraft proxy) throws InvalidLineException {
         HttpAction.Redirect redirect = redirects.read(line, null);
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         proxy.rules.noteHttpRule(line.keyword());
         proxy.rules.redirects.add(new Rule<>(redirect, condition, line.position()));
     }
 
-    private void error(Line line, ProxyDraft proxy) throws Refusal {
-        Word status =
+    private void error(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken status =
                 line.remaining().stream()
-                        .dropWhile(word -> !word.is("status"))
+                        .dropWhile(token -> !token.is("status"))
                         .skip(1)
                         .findFirst()
                         .orElseThrow(() -> line.missing("'status' with a number"));
@@ -138,7 +138,7 @@ final class HttpRuleDirectives {
     }
 
     /** Adds the rule that replaces an obsolete directive. */
-    void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse) throws Refusal {
+    void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse) throws InvalidLineException {
         UsePoint point = onResponse ? UsePoint.RESPONSE : UsePoint.REQUEST;
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         proxy.rules.noteHttpRule(line.keyword());

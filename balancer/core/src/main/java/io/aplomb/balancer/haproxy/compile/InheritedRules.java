@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,36 +12,36 @@ final class InheritedRules {
 
     private final Expressions expressions;
     private final Findings findings;
-    private final IdentityHashMap<ProxyDraft, Section> firstHeirs = new IdentityHashMap<>();
+    private final IdentityHashMap<ProxyDraft, Section> firstInheritors = new IdentityHashMap<>();
 
-    InheritedRules(Load load) {
+    InheritedRules(LoadContext load) {
         this.expressions = load.expressions();
         this.findings = new Findings(load.diagnostics());
     }
 
     /** Checks one inheriting section. Must be called in file order. */
-    void check(Section heir, ProxyDraft defaults) {
+    void check(Section inheritor, ProxyDraft defaults) {
         if (defaults.rules.all().findAny().isEmpty()) {
             return;
         }
-        Section first = firstHeirs.putIfAbsent(defaults, heir);
+        Section first = firstInheritors.putIfAbsent(defaults, inheritor);
         if (first == null) {
             checkTables(defaults);
             checkServers(defaults);
         }
-        String obstacle = obstacle(heir, first == null ? heir : first, defaults.rules);
-        if (obstacle != null) {
+        String conflict = conflict(inheritor, first == null ? inheritor : first, defaults.rules);
+        if (conflict != null) {
             findings.error(
-                    Findings.nameOf(heir),
+                    Findings.nameOf(inheritor),
                     "'%s' cannot inherit the rules of '%s': %s"
-                            .formatted(heir.label(), defaults.section.label(), obstacle),
+                            .formatted(inheritor.label(), defaults.section.label(), conflict),
                     "name other defaults with 'from', and write the rules in this section");
         }
     }
 
-    private static @Nullable String obstacle(Section heir, Section first, RulesDraft rules) {
-        boolean frontend = heir.kind().hasFrontend();
-        if (frontend == heir.kind().hasBackend()) {
+    private static @Nullable String conflict(Section inheritor, Section first, RulesDraft rules) {
+        boolean frontend = inheritor.kind().hasFrontend();
+        if (frontend == inheritor.kind().hasBackend()) {
             return "only a frontend or a backend can";
         }
         if (first.kind().hasFrontend() != frontend && first.kind().hasBackend() == frontend) {
@@ -79,7 +79,7 @@ final class InheritedRules {
         }
     }
 
-    private static boolean isOnLine(Word word, SourcePosition line) {
-        return word.position().line() == line.line() && word.position().file().equals(line.file());
+    private static boolean isOnLine(ConfigToken token, SourcePosition line) {
+        return token.position().line() == line.line() && token.position().file().equals(line.file());
     }
 }

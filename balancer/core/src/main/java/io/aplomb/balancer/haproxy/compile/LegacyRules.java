@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Reply;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,22 +44,22 @@ final class LegacyRules {
     }
 
     /** Handles {@code reqadd NAME: VALUE} or {@code rspadd}. The space after the colon is often left unescaped. */
-    private void addHeader(Line line, ProxyDraft proxy, boolean onResponse) throws Refusal {
-        List<Word> words = new ArrayList<>();
+    private void addHeader(Line line, ProxyDraft proxy, boolean onResponse) throws InvalidLineException {
+        List<ConfigToken> tokens = new ArrayList<>();
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
-            words.add(line.take("a header"));
+            tokens.add(line.take("a header"));
         }
-        if (words.isEmpty()) {
+        if (tokens.isEmpty()) {
             throw line.missing("a header");
         }
-        String text = words.stream().map(Word::text).collect(Collectors.joining(" "));
+        String text = tokens.stream().map(ConfigToken::text).collect(Collectors.joining(" "));
         int colon = text.indexOf(':');
         if (colon <= 0) {
-            throw line.error(words.getFirst(), "'%s' is not a header".formatted(text));
+            throw line.error(tokens.getFirst(), "'%s' is not a header".formatted(text));
         }
         String condition =
                 line.remaining().stream()
-                        .map(word -> " " + word.text())
+                        .map(token -> " " + token.text())
                         .collect(Collectors.joining());
         String name = text.substring(0, colon);
         String value = text.substring(colon + 1).strip();

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.ProcessLimits;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import org.jspecify.annotations.Nullable;
 
 /** Mutable {@code global} settings for the limits and privileges of the process. */
@@ -24,7 +24,7 @@ final class LimitsDraft {
                 (line, global) -> global.limits.allowsSetuid = !line.isModified());
     }
 
-    private static int count(Line line) throws Refusal {
+    private static int count(Line line) throws InvalidLineException {
         return line.integer("a number of descriptors", 0, Integer.MAX_VALUE);
     }
 

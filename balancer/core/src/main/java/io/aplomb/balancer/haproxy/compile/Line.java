@@ -9,8 +9,8 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -29,18 +29,18 @@ final class Line {
     /** A time with a suffix that HAProxy ignores: {@code 30sec}, {@code 1m30s}. */
     private static final Pattern TIME_AND_TAIL = Pattern.compile("(\\d+(?>us|ms|[smhd])).+");
 
-    private final List<Word> words;
+    private final List<ConfigToken> tokens;
     private final Modifier modifier;
     private final Diagnostics diagnostics;
     private @Nullable Map<String, String> environment;
     private int next;
 
     Line(Statement statement, Diagnostics diagnostics) {
-        this(statement.words(), statement.modifier(), diagnostics);
+        this(statement.tokens(), statement.modifier(), diagnostics);
     }
 
-    Line(List<Word> words, Modifier modifier, Diagnostics diagnostics) {
-        this.words = words;
+    Line(List<ConfigToken> tokens, Modifier modifier, Diagnostics diagnostics) {
+        this.tokens = tokens;
         this.modifier = modifier;
         this.diagnostics = diagnostics;
     }
@@ -60,18 +60,18 @@ final class Line {
         return modifier != Modifier.NONE;
     }
 
-    String modifierWord() {
+    String modifierKeyword() {
         return modifier.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the first tokens joined by spaces, without the last one's parenthesized arguments. For example, {@code http-check set-var(check.x)} yields {@code http-check set-var}. */
     String leadingKeyword(int count) {
-        String last = words.get(count - 1).text();
+        String last = tokens.get(count - 1).text();
         int open = last.indexOf('(');
         String bare = open > 0 ? last.substring(0, open) : last;
-        return words.stream()
+        return tokens.stream()
                 .limit(count - 1L)
-                .map(word -> word.text() + " ")
+                .map(token -> token.text() + " ")
                 .collect(Collectors.joining("", "", bare));
     }
 
@@ -84,13 +84,13 @@ final class Line {
         return diagnostics;
     }
 
-    List<Word> words() {
-        return words;
+    List<ConfigToken> tokens() {
+        return tokens;
     }
 
     /** Returns the first token. */
-    Word keyword() {
-        return words.getFirst();
+    ConfigToken keyword() {
+        return tokens.getFirst();
     }
 
     SourcePosition position() {
@@ -98,29 +98,29 @@ final class Line {
     }
 
     boolean hasNext() {
-        return next < words.size();
+        return next < tokens.size();
     }
 
     /** Returns the text of the next token without consuming it, or an empty string at the end. */
     String peek() {
-        return hasNext() ? words.get(next).text() : "";
+        return hasNext() ? tokens.get(next).text() : "";
     }
 
     /** Consumes the next token. @param expected a description of the token, for the error if it is missing */
-    Word take(String expected) throws Refusal {
+    ConfigToken take(String expected) throws InvalidLineException {
         if (!hasNext()) {
             throw missing(expected);
         }
-        return words.get(next++);
+        return tokens.get(next++);
     }
 
-    String text(String expected) throws Refusal {
+    String text(String expected) throws InvalidLineException {
         return take(expected).text();
     }
 
     /** Consumes the next token if it has this text. */
-    boolean takeIf(String word) {
-        if (hasNext() && words.get(next).is(word)) {
+    boolean takeIf(String token) {
+        if (hasNext() && tokens.get(next).is(token)) {
             next++;
             return true;
         }
@@ -128,8 +128,8 @@ final class Line {
     }
 
     /** Returns the token consumed last. */
-    Word last() {
-        return words.get(Math.max(0, next - 1));
+    ConfigToken last() {
+        return tokens.get(Math.max(0, next - 1));
     }
 
     /** Moves back by one token. */
@@ -138,39 +138,39 @@ final class Line {
     }
 
     /** Returns the remaining tokens without consuming them. */
-    List<Word> remaining() {
-        return words.subList(next, words.size());
+    List<ConfigToken> remaining() {
+        return tokens.subList(next, tokens.size());
     }
 
     /** Consumes and returns the remaining tokens. */
-    List<Word> rest() {
-        List<Word> rest = words.subList(next, words.size());
-        next = words.size();
+    List<ConfigToken> rest() {
+        List<ConfigToken> rest = tokens.subList(next, tokens.size());
+        next = tokens.size();
         return rest;
     }
 
     /** Consumes the remaining tokens and joins them with spaces. */
-    String restText(String expected) throws Refusal {
+    String restText(String expected) throws InvalidLineException {
         if (!hasNext()) {
             throw missing(expected);
         }
-        return rest().stream().map(Word::text).collect(Collectors.joining(" "));
+        return rest().stream().map(ConfigToken::text).collect(Collectors.joining(" "));
     }
 
     /** Fails if any tokens remain. */
-    void end() throws Refusal {
+    void end() throws InvalidLineException {
         if (hasNext()) {
-            Word extra = words.get(next);
+            ConfigToken extra = tokens.get(next);
             throw error(
                     extra,
-                    "unexpected '%s' after '%s'".formatted(extra.text(), words.get(next - 1)));
+                    "unexpected '%s' after '%s'".formatted(extra.text(), tokens.get(next - 1)));
         }
     }
 
     /** Skips the remaining tokens with a warning, for directives where HAProxy ignores them. */
     void ignoreRest() {
         if (hasNext()) {
-            Word extra = rest().getFirst();
+            ConfigToken extra = rest().getFirst();
             warning(
                     extra,
                     "the line is ignored from '%s' on".formatted(extra.text()),
@@ -178,78 +178,78 @@ final class Line {
         }
     }
 
-    private Word withoutTail(Word word, Pattern valueAndTail) {
-        Matcher parts = valueAndTail.matcher(word.text());
+    private ConfigToken withoutTail(ConfigToken token, Pattern valueAndTail) {
+        Matcher parts = valueAndTail.matcher(token.text());
         if (!parts.matches()) {
-            return word;
+            return token;
         }
         warning(
-                word,
-                "'%s' is read as '%s', as HAProxy does".formatted(word.text(), parts.group(1)),
+                token,
+                "'%s' is read as '%s', as HAProxy does".formatted(token.text(), parts.group(1)),
                 "write that, if it is what you mean");
-        return new Word(parts.group(1), false, word.position(), word.width());
+        return new ConfigToken(parts.group(1), false, token.position(), token.width());
     }
 
     /** Consumes the next token, which must be one of the choices. */
-    String oneOf(String what, Collection<String> choices) throws Refusal {
-        Word word = take(what + " (" + String.join(", ", choices) + ")");
-        if (!choices.contains(word.text())) {
-            throw unknown(word, what, choices);
+    String oneOf(String kind, Collection<String> choices) throws InvalidLineException {
+        ConfigToken token = take(kind + " (" + String.join(", ", choices) + ")");
+        if (!choices.contains(token.text())) {
+            throw unknown(token, kind, choices);
         }
-        return word.text();
+        return token.text();
     }
 
     /** Parses the next token as an integer within inclusive bounds. */
-    int integer(String expected, int least, int most) throws Refusal {
-        Word word = withoutTail(take(expected), NUMBER_AND_TAIL);
-        return value(word, text -> (int) SizeValue.parseInteger(text, least, most));
+    int integer(String expected, int min, int max) throws InvalidLineException {
+        ConfigToken token = withoutTail(take(expected), NUMBER_AND_TAIL);
+        return value(token, text -> (int) SizeValue.parseInteger(text, min, max));
     }
 
     /** Parses the next token as an integer that may be negative. */
-    int signed(String expected) throws Refusal {
+    int signed(String expected) throws InvalidLineException {
         return integer(expected, -Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     /** Parses the next token as octal permission bits. */
-    int octal(String expected) throws Refusal {
-        Word word = take(expected);
-        if (!word.text().matches("[0-7]{1,4}")) {
-            throw error(word, "'%s' is not %s".formatted(word.text(), expected));
+    int octal(String expected) throws InvalidLineException {
+        ConfigToken token = take(expected);
+        if (!token.text().matches("[0-7]{1,4}")) {
+            throw error(token, "'%s' is not %s".formatted(token.text(), expected));
         }
-        return Integer.parseInt(word.text(), 8);
+        return Integer.parseInt(token.text(), 8);
     }
 
     /** Parses the next token as a time in milliseconds, which is also the default unit. */
-    long timeMs(String expected) throws Refusal {
+    long timeMs(String expected) throws InvalidLineException {
         return value(withoutTail(take(expected), TIME_AND_TAIL), TimeValue::parseMs);
     }
 
     /** Parses the next token as a time whose default unit is seconds. Returns milliseconds. */
-    long timeInSecondsMs(String expected) throws Refusal {
+    long timeInSecondsMs(String expected) throws InvalidLineException {
         return value(
                 withoutTail(take(expected), TIME_AND_TAIL), text -> TimeValue.parseMs(text, "s"));
     }
 
     /** Parses the next token as a size or count with an optional k, m or g suffix. */
-    int size(String expected, int most) throws Refusal {
-        Word word = take(expected);
-        long size = value(word, SizeValue::parse);
-        if (size > most) {
+    int size(String expected, int max) throws InvalidLineException {
+        ConfigToken token = take(expected);
+        long size = value(token, SizeValue::parse);
+        if (size > max) {
             throw error(
-                    word, "'%s' is too large (maximum value is %d)".formatted(word.text(), most));
+                    token, "'%s' is too large (maximum value is %d)".formatted(token.text(), max));
         }
         return (int) size;
     }
 
     /** Parses a token with a reader and converts any failure to an error on this line. */
-    <T> T value(Word word, Reader<T> reader) throws Refusal {
+    <T> T value(ConfigToken token, Reader<T> reader) throws InvalidLineException {
         try {
-            return reader.read(word.text());
-        } catch (InvalidValueException wrong) {
-            String advice = wrong.advice().orElse(null);
+            return reader.read(token.text());
+        } catch (InvalidValueException e) {
+            String advice = e.advice().orElse(null);
             throw advice == null
-                    ? error(word, wrong.problem())
-                    : error(word, wrong.problem(), advice);
+                    ? error(token, e.problem())
+                    : error(token, e.problem(), advice);
         }
     }
 
@@ -259,52 +259,52 @@ final class Line {
         T read(String text) throws InvalidValueException;
     }
 
-    Refusal missing(String expected) {
-        Word at = words.getLast();
+    InvalidLineException missing(String expected) {
+        ConfigToken at = tokens.getLast();
         return error(at, "'%s' needs %s".formatted(at.text(), expected));
     }
 
     /** Returns an error for a token that is not among the known ones. */
-    Refusal unknown(Word word, String what, Collection<String> known) {
-        String message = "unknown %s '%s'".formatted(what, word.text());
-        return Suggestions.nearest(word.text(), known)
-                .map(near -> error(word, message, "did you mean '" + near + "'?"))
+    InvalidLineException unknown(ConfigToken token, String kind, Collection<String> known) {
+        String message = "unknown %s '%s'".formatted(kind, token.text());
+        return Suggestions.nearest(token.text(), known)
+                .map(closest -> error(token, message, "did you mean '" + closest + "'?"))
                 .orElseGet(
                         () ->
                                 known.size() > 12
-                                        ? error(word, message)
+                                        ? error(token, message)
                                         : error(
-                                                word,
+                                                token,
                                                 message,
                                                 "expected " + String.join(", ", known)));
     }
 
-    Refusal error(Word at, String message) {
-        return new Refusal(located(Diagnostic.error(at.position(), message), at));
+    InvalidLineException error(ConfigToken at, String message) {
+        return new InvalidLineException(located(Diagnostic.error(at.position(), message), at));
     }
 
-    Refusal error(Word at, String message, String suggestion) {
-        return new Refusal(
-                located(Diagnostic.error(at.position(), message).suggesting(suggestion), at));
+    InvalidLineException error(ConfigToken at, String message, String suggestion) {
+        return new InvalidLineException(
+                located(Diagnostic.error(at.position(), message).withSuggestion(suggestion), at));
     }
 
-    void warning(Word at, String message) {
+    void warning(ConfigToken at, String message) {
         diagnostics.warning(at.position(), at.width(), message);
     }
 
-    void warning(Word at, String message, String suggestion) {
+    void warning(ConfigToken at, String message, String suggestion) {
         diagnostics.warning(at.position(), at.width(), message, suggestion);
     }
 
-    void advice(Word at, String message, String suggestion) {
+    void advice(ConfigToken at, String message, String suggestion) {
         diagnostics.advice(at.position(), at.width(), message, suggestion);
     }
 
-    void notice(Word at, String message) {
+    void notice(ConfigToken at, String message) {
         diagnostics.notice(at.position(), at.width(), message);
     }
 
-    private static Diagnostic located(Diagnostic diagnostic, Word at) {
+    private static Diagnostic located(Diagnostic diagnostic, ConfigToken at) {
         return new Diagnostic(
                 diagnostic.severity(),
                 diagnostic.position(),

@@ -19,7 +19,7 @@ public record LoadOptions(
     }
 
     /** Returns whether {@code -L} sets a name other than the host name, in which case {@code localpeer} is ignored (manual 3.1). */
-    boolean peerGiven() {
+    boolean hasExplicitPeer() {
         return !localPeer.equals(hostName);
     }
 

@@ -1,14 +1,14 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 
 /** Handlers for a proxy's logging directives (manual 4.2 "log", "log-format" and related keywords). */
 final class LogDirectives {
 
     private final LogLines lines;
 
-    LogDirectives(Load load) {
+    LogDirectives(LoadContext load) {
         this.lines = new LogLines(load);
     }
 
@@ -31,7 +31,7 @@ final class LogDirectives {
                 });
     }
 
-    private void log(Line line, ProxyDraft proxy) throws Refusal {
+    private void log(Line line, ProxyDraft proxy) throws InvalidLineException {
         if (line.isModified()) {
             line.end();
             proxy.log.useGlobal = false;
@@ -44,14 +44,14 @@ final class LogDirectives {
         }
     }
 
-    private static Word format(Line line) throws Refusal {
-        Word word = line.take("a log format in quotes");
+    private static ConfigToken format(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a log format in quotes");
         if (line.hasNext()) {
             throw line.error(
                     line.take("nothing"),
                     "the log format ends before this word",
                     "put the whole format in quotes");
         }
-        return word;
+        return token;
     }
 }

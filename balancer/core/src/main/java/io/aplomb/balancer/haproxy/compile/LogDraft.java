@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.LogTarget;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +28,11 @@ final class LogDraft {
     Style style = Style.CONNECT;
 
     /** The token that selected {@link #style}; null for the default. */
-    @Nullable Word chosenAt;
+    @Nullable ConfigToken chosenAt;
 
-    @Nullable Word customFormat;
-    @Nullable Word errorFormat;
-    @Nullable Word structuredData;
+    @Nullable ConfigToken customFormat;
+    @Nullable ConfigToken errorFormat;
+    @Nullable ConfigToken structuredData;
     @Nullable String tag;
 
     LogDraft copy() {

@@ -7,8 +7,8 @@ import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.LogTarget.Destination;
 import io.aplomb.balancer.model.LogTarget.Format;
 import io.aplomb.balancer.model.LogTarget.Sampling;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -46,25 +46,25 @@ final class LogLines {
                     "iso", Format.ISO,
                     "raw", Format.RAW);
 
-    private final Load load;
+    private final LoadContext load;
 
-    LogLines(Load load) {
+    LogLines(LoadContext load) {
         this.load = load;
     }
 
     /** A parsed line, which can serve as a target for the process's own logs or for forwarded ones. */
-    record Written(LogTarget target, boolean hasFormat) {
+    record Parsed(LogTarget target, boolean hasFormat) {
         LogTarget forwarding() {
             return hasFormat ? target : target.as(Format.AS_RECEIVED);
         }
     }
 
     /** Parses a log target, starting at its address. */
-    LogTarget target(Line line) throws Refusal {
+    LogTarget target(Line line) throws InvalidLineException {
         return read(line).target();
     }
 
-    Written read(Line line) throws Refusal {
+    Parsed read(Line line) throws InvalidLineException {
         Destination destination = destination(line);
         int length = DEFAULT_LENGTH;
         @Nullable Format format = null;
@@ -93,7 +93,7 @@ final class LogLines {
                         maxLevel,
                         minLevel,
                         sampling);
-        return new Written(target, format != null);
+        return new Parsed(target, format != null);
     }
 
     /** Returns the default format, which omits the host name unless {@code log-send-hostname} is set (manual 3.1). */
@@ -101,26 +101,26 @@ final class LogLines {
         return load.global().logSendHostname == null ? Format.LOCAL : Format.RFC3164;
     }
 
-    private Destination destination(Line line) throws Refusal {
-        Word word = line.take("an address, a socket path, stdout or stderr");
-        if (word.is("stdout")) {
+    private Destination destination(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("an address, a socket path, stdout or stderr");
+        if (token.is("stdout")) {
             return new Destination.Descriptor(1);
         }
-        if (word.is("stderr")) {
+        if (token.is("stderr")) {
             return new Destination.Descriptor(2);
         }
-        if (word.text().startsWith("ring@")) {
-            String name = word.text().substring("ring@".length());
+        if (token.text().startsWith("ring@")) {
+            String name = token.text().substring("ring@".length());
             if (!name.equals(LogRing.BUILT_IN.name())) {
-                load.shared().namedRings.put(word, name);
+                load.shared().namedRings.put(token, name);
             }
             return new Destination.Ring(name);
         }
-        return socket(line, word);
+        return socket(line, token);
     }
 
-    private Destination socket(Line line, Word word) throws Refusal {
-        Address address = Addresses.log(line, word);
+    private Destination socket(Line line, ConfigToken token) throws InvalidLineException {
+        Address address = Addresses.log(line, token);
         if (address.endpoint() instanceof EndpointSpec.Descriptor(int number)) {
             return new Destination.Descriptor(number);
         }
@@ -129,14 +129,14 @@ final class LogLines {
                         ? Addresses.withPort(address.endpoint(), SYSLOG_PORT)
                         : address.endpoint();
         return new Destination.Socket(
-                Jail.logger(load, endpoint), address.transport() == Address.Transport.STREAM);
+                ChrootPaths.logger(load, endpoint), address.transport() == Address.Transport.STREAM);
     }
 
-    private static int facility(Line line) throws Refusal {
+    private static int facility(Line line) throws InvalidLineException {
         return FACILITIES.indexOf(line.oneOf("log facility", FACILITIES));
     }
 
-    private static int level(Line line) throws Refusal {
+    private static int level(Line line) throws InvalidLineException {
         return LEVELS.indexOf(line.oneOf("log level", LEVELS));
     }
 
@@ -144,8 +144,8 @@ final class LogLines {
     static final int SILENT = -1;
 
     /** Returns the number of a {@code set-log-level} level, or a value below {@link #SILENT} for an unknown name. */
-    static int levelNumber(String word) {
-        String lower = word.toLowerCase(Locale.ROOT);
+    static int levelNumber(String token) {
+        String lower = token.toLowerCase(Locale.ROOT);
         if (lower.equals("silent")) {
             return SILENT;
         }
@@ -153,35 +153,35 @@ final class LogLines {
         return number < 0 ? SILENT - 1 : number;
     }
 
-    private static Sampling sampling(Line line, Word word) throws Refusal {
-        int colon = word.text().lastIndexOf(':');
+    private static Sampling sampling(Line line, ConfigToken token) throws InvalidLineException {
+        int colon = token.text().lastIndexOf(':');
         if (colon <= 0) {
-            throw line.error(word, "sampling must be RANGES:SIZE", "for example 1-2,5:10");
+            throw line.error(token, "sampling must be RANGES:SIZE", "for example 1-2,5:10");
         }
-        int size = positive(line, word, word.text().substring(colon + 1));
+        int size = positive(line, token, token.text().substring(colon + 1));
         List<Sampling.Range> ranges = new ArrayList<>();
-        for (String part : word.text().substring(0, colon).split(",", -1)) {
+        for (String part : token.text().substring(0, colon).split(",", -1)) {
             int dash = part.indexOf('-');
-            int first = positive(line, word, dash < 0 ? part : part.substring(0, dash));
-            int last = dash < 0 ? first : positive(line, word, part.substring(dash + 1));
+            int first = positive(line, token, dash < 0 ? part : part.substring(0, dash));
+            int last = dash < 0 ? first : positive(line, token, part.substring(dash + 1));
             if (last < first || last > size) {
-                throw line.error(word, "range '%s' does not fit in 1-%d".formatted(part, size));
+                throw line.error(token, "range '%s' does not fit in 1-%d".formatted(part, size));
             }
             ranges.add(new Sampling.Range(first, last));
         }
         return new Sampling(ranges, size);
     }
 
-    private static int positive(Line line, Word word, String digits) throws Refusal {
-        int number = Numbers.integer(digits, 1, Integer.MAX_VALUE);
+    private static int positive(Line line, ConfigToken token, String digits) throws InvalidLineException {
+        int number = BoundedIntegers.integer(digits, 1, Integer.MAX_VALUE);
         if (number < 0) {
-            throw line.error(word, "'%s' is not a positive number".formatted(digits));
+            throw line.error(token, "'%s' is not a positive number".formatted(digits));
         }
         return number;
     }
 
     /** Parses one target, or returns the global targets for {@code global}. */
-    List<LogTarget> targets(Line line) throws Refusal {
+    List<LogTarget> targets(Line line) throws InvalidLineException {
         return line.takeIf("global") ? load.global().logTargets : List.of(target(line));
     }
 }

@@ -9,8 +9,8 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.LogRing;
 import io.aplomb.balancer.model.LogTarget;
 import io.aplomb.balancer.model.TlsClient;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +35,7 @@ final class LogSectionReader {
     private static final Pattern CONSTANT_NAME =
             Pattern.compile("str\\((\\p{Alnum}+(?:(?:\\.|-+)\\p{Alnum}+)*)\\)");
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<ServerDraft> effective = new Registry<>();
 
@@ -76,7 +76,7 @@ final class LogSectionReader {
         }
     }
 
-    LogSectionReader(Load load, Directives directives) {
+    LogSectionReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         new ServerTlsParameters(load).register(effective);
@@ -95,8 +95,8 @@ final class LogSectionReader {
         rings.on(
                 "format",
                 (line, ring) -> {
-                    String word = line.oneOf("log format", LogLines.FORMATS.keySet());
-                    ring.format = LogTarget.Format.valueOf(word.toUpperCase(Locale.ROOT));
+                    String token = line.oneOf("log format", LogLines.FORMATS.keySet());
+                    ring.format = LogTarget.Format.valueOf(token.toUpperCase(Locale.ROOT));
                 });
         rings.on(
                 "maxlen", (line, ring) -> ring.maxLength = line.integer("a length", 1, MAX_LENGTH));
@@ -107,7 +107,7 @@ final class LogSectionReader {
         rings.on("timeout server", (line, ring) -> ring.sendTimeoutMs = line.timeMs("a time"));
     }
 
-    private static void size(Line line, RingDraft ring) throws Refusal {
+    private static void size(Line line, RingDraft ring) throws InvalidLineException {
         int size = line.size("a size such as 32764", MAX_RING_BYTES);
         if (size < MIN_RING_BYTES) {
             throw line.error(
@@ -118,22 +118,22 @@ final class LogSectionReader {
         ring.sizeBytes = size;
     }
 
-    private void receiver(Line line, RingDraft ring) throws Refusal {
+    private void receiver(Line line, RingDraft ring) throws InvalidLineException {
         String name = line.text("a name");
-        Word address = line.take("an address such as 192.0.2.1:514");
-        EndpointSpec endpoint = Jail.logger(load, Addresses.log(line, address).endpoint());
-        boolean octetCounting = false;
+        ConfigToken address = line.take("an address such as 192.0.2.1:514");
+        EndpointSpec endpoint = ChrootPaths.logger(load, Addresses.log(line, address).endpoint());
+        boolean lengthPrefixed = false;
         String serverName = null;
         ServerDraft server = new ServerDraft();
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
+            ConfigToken token = line.take("a parameter");
 
-            if (word.is("log-proto")) {
-                octetCounting = isOctetCounting(line);
-            } else if (word.is("sni")) {
+            if (token.is("log-proto")) {
+                lengthPrefixed = isLengthPrefixed(line);
+            } else if (token.is("sni")) {
                 serverName = constantName(line);
             } else {
-                parameter(word, line, server);
+                parameter(token, line, server);
             }
         }
         TlsClient tls = server.tls.enabled ? server.tls.build(load.global().tls()) : null;
@@ -152,7 +152,7 @@ final class LogSectionReader {
                 new LogRing.Receiver(
                         name,
                         withSyslogPort(endpoint),
-                        octetCounting,
+                        lengthPrefixed,
                         tls,
                         serverName,
                         source == null ? null : source.address(),
@@ -160,26 +160,26 @@ final class LogSectionReader {
                         address.position()));
     }
 
-    private void parameter(Word word, Line line, ServerDraft server) throws Refusal {
-        Handler<ServerDraft> honoured = effective.named(word.text());
-        Handler<ServerDraft> handler = honoured == null ? ineffective.named(word.text()) : honoured;
+    private void parameter(ConfigToken token, Line line, ServerDraft server) throws InvalidLineException {
+        Handler<ServerDraft> effectiveHandler = effective.named(token.text());
+        Handler<ServerDraft> handler = effectiveHandler == null ? ineffective.named(token.text()) : effectiveHandler;
         if (handler == null) {
             throw line.error(
-                    word,
-                    "'%s' is not available for the server of a ring".formatted(word.text()),
+                    token,
+                    "'%s' is not available for the server of a ring".formatted(token.text()),
                     "supported are 'log-proto', 'source', 'send-proxy' and the TLS parameters");
         }
         handler.read(line, server);
-        if (honoured == null) {
+        if (effectiveHandler == null) {
             line.notice(
-                    word,
+                    token,
                     "'%s' has no effect: each server of a ring gets all lines"
-                            .formatted(word.text()));
+                            .formatted(token.text()));
         }
     }
 
-    private void source(Line line, ServerDraft server) throws Refusal {
-        Word at = line.last();
+    private void source(Line line, ServerDraft server) throws InvalidLineException {
+        ConfigToken at = line.last();
         ConnectOptions.Source source = SourceAddress.read(line, load);
         if (source.foreign() != null
                 || source.networkInterface() != null
@@ -190,24 +190,24 @@ final class LogSectionReader {
     }
 
     /** Parses the SNI name, which must be a constant because there is no request to evaluate it on. */
-    private static String constantName(Line line) throws Refusal {
-        Word word = line.take("a name such as str(logs.example.org)");
-        Matcher constant = CONSTANT_NAME.matcher(word.text());
+    private static String constantName(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a name such as str(logs.example.org)");
+        Matcher constant = CONSTANT_NAME.matcher(token.text());
         if (!constant.matches()) {
             throw line.error(
-                    word, "'sni' in a ring needs a fixed host name", "write: sni str(NAME)");
+                    token, "'sni' in a ring needs a fixed host name", "write: sni str(NAME)");
         }
         return constant.group(1);
     }
 
     /** Handles {@code log-proto} on a server outside a ring. */
-    static void misplacedProtocol(Line line) throws Refusal {
-        Word at = line.last();
-        boolean _ = isOctetCounting(line);
+    static void misplacedProtocol(Line line) throws InvalidLineException {
+        ConfigToken at = line.last();
+        boolean _ = isLengthPrefixed(line);
         line.notice(at, "'log-proto' has an effect on the servers of a ring only");
     }
 
-    private static boolean isOctetCounting(Line line) throws Refusal {
+    private static boolean isLengthPrefixed(Line line) throws InvalidLineException {
         return line.oneOf("protocol", List.of("octet-count", "legacy")).equals("octet-count");
     }
 
@@ -254,7 +254,7 @@ final class LogSectionReader {
                 (line, forward) -> forward.clientTimeoutMs = line.timeMs("a time"));
     }
 
-    private static BindDraft plain(Line line, BindDraft bind) throws Refusal {
+    private static BindDraft plain(Line line, BindDraft bind) throws InvalidLineException {
         if (bind.acceptProxy) {
             throw line.error(
                     bind.addressAt,
@@ -265,8 +265,8 @@ final class LogSectionReader {
         return bind;
     }
 
-    private static BindDraft datagrams(Line line, BindParameters parameters) throws Refusal {
-        Word address = line.take("an address such as :514");
+    private static BindDraft datagrams(Line line, BindParameters parameters) throws InvalidLineException {
+        ConfigToken address = line.take("an address such as :514");
         BindDraft bind = parameters.ofDatagrams(line, address);
         parameters.parameters(line, bind);
         if (bind.tls.enabled) {
@@ -299,7 +299,7 @@ final class LogSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, rings, draft);
         }
-        directives.unique(section, load.shared().rings.put(section.name(), draft.build()) != null);
+        directives.checkUnique(section, load.shared().rings.put(section.name(), draft.build()) != null);
     }
 
     private void readForward(Section section) {
@@ -307,6 +307,6 @@ final class LogSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, forwards, draft);
         }
-        directives.unique(section, load.shared().logForwards.put(section.name(), draft) != null);
+        directives.checkUnique(section, load.shared().logForwards.put(section.name(), draft) != null);
     }
 }

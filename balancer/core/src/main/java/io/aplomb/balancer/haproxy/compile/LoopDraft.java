@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.LoopTuning;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Locale;
 
@@ -47,20 +47,20 @@ final class LoopDraft {
         registry.on(keyword, (line, global) -> handler.read(line, global.kernel.loops));
     }
 
-    private static boolean isOn(Line line) throws Refusal {
+    private static boolean isOn(Line line) throws InvalidLineException {
         return line.oneOf("state", List.of("on", "off")).equals("on");
     }
 
-    private static int events(Line line) throws Refusal {
+    private static int events(Line line) throws InvalidLineException {
         return line.integer("a number of events", 0, MAX_EVENTS);
     }
 
-    private static int percent(Line line) throws Refusal {
+    private static int percent(Line line) throws InvalidLineException {
         return line.integer("a percentage", 0, 100);
     }
 
     /** Parses the value of {@code nice} or {@code set-nice} and enables event prioritization. */
-    int nice(Line line) throws Refusal {
+    int nice(Line line) throws InvalidLineException {
         prioritized = true;
         return Math.clamp(line.signed("a number from -1024 to 1024"), -MAX_NICE, MAX_NICE);
     }

@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.compile.MailDraft.MailersDraft;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.MailAlerts;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
@@ -16,11 +16,11 @@ final class MailDirectives {
     private static final List<String> LEVELS =
             List.of("emerg", "alert", "crit", "err", "warning", "notice", "info", "debug");
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<MailersDraft> registry = new Registry<>();
 
-    MailDirectives(Load load, Directives directives) {
+    MailDirectives(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on("mailer", MailDirectives::mailer);
@@ -36,12 +36,12 @@ final class MailDirectives {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, registry, draft);
         }
-        directives.unique(section, load.shared().mailers.put(section.name(), draft) != null);
+        directives.checkUnique(section, load.shared().mailers.put(section.name(), draft) != null);
     }
 
-    private static void mailer(Line line, MailersDraft section) throws Refusal {
+    private static void mailer(Line line, MailersDraft section) throws InvalidLineException {
         String name = line.text("a name");
-        Word address = line.take("an address such as 192.168.0.1:25");
+        ConfigToken address = line.take("an address such as 192.168.0.1:25");
         section.mailers.add(new MailAlerts.Mailer(name, Addresses.peer(line, address)));
     }
 
@@ -56,9 +56,9 @@ final class MailDirectives {
                 (line, mail) -> mail.level = LEVELS.indexOf(line.oneOf("level", LEVELS)));
     }
 
-    private static void on(Registry<ProxyDraft> registry, String word, Handler<MailDraft> handler) {
+    private static void on(Registry<ProxyDraft> registry, String token, Handler<MailDraft> handler) {
         registry.on(
-                "email-alert " + word,
+                "email-alert " + token,
                 (line, proxy) -> {
                     handler.read(line, proxy.mail);
                     if (proxy.mail.at == null) {

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.MailAlerts;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +15,9 @@ final class MailDraft {
     private static final int DEFAULT_LEVEL = 1;
 
     /** The first {@code email-alert} line of the section or its defaults. */
-    @Nullable Word at;
+    @Nullable ConfigToken at;
 
-    @Nullable Word mailers;
+    @Nullable ConfigToken mailers;
     @Nullable String sender;
     @Nullable String recipient;
     @Nullable String hostName;
@@ -35,7 +35,7 @@ final class MailDraft {
     }
 
     void check(ProxyDraft proxy, Set<String> known, Findings findings) {
-        Word name = mailers;
+        ConfigToken name = mailers;
         if (name != null && !known.contains(name.text())) {
             findings.missing(name, "mailers section", name.text(), known);
         }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -24,7 +24,7 @@ final class MySqlLogin {
 
     /** Returns the packets for servers of version 4.1 or later. */
     static Bytes current(String user) {
-        byte[] name = Octets.of(user + "\0");
+        byte[] name = ByteStrings.of(user + "\0");
         int length = 2 * Integer.BYTES + 1 + RESERVED_BYTES + name.length + 1;
         ByteBuffer packet = packet(length);
         packet.putInt(PROTOCOL_41 | SECURE_CONNECTION).putInt(MAX_PACKET_BYTES);
@@ -34,7 +34,7 @@ final class MySqlLogin {
 
     /** Returns the packets for servers before version 4.1. */
     static Bytes old(String user) {
-        byte[] name = Octets.of(user + "\0");
+        byte[] name = ByteStrings.of(user + "\0");
         ByteBuffer packet = packet(Short.BYTES + 3 + name.length + 1);
         packet.putShort((short) SECURE_CONNECTION);
         packet.putShort((short) OLD_MAX_PACKET_BYTES).put((byte) (OLD_MAX_PACKET_BYTES >> 16));
@@ -50,8 +50,8 @@ final class MySqlLogin {
     private static Bytes finished(ByteBuffer packet, byte[] name) {
         byte emptyPassword = 0;
         packet.put(name).put(emptyPassword).put(QUIT).flip();
-        byte[] octets = new byte[packet.remaining()];
-        packet.get(octets);
-        return Bytes.of(octets);
+        byte[] bytes = new byte[packet.remaining()];
+        packet.get(bytes);
+        return Bytes.of(bytes);
     }
 }

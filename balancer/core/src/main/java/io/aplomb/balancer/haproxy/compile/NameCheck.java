@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.Reference;
 import io.aplomb.balancer.model.Proxy;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** Check that every name is unique and every referenced name is defined. */
 final class NameCheck {
 
-    private final Load load;
+    private final LoadContext load;
     private final List<ProxyDraft> proxies;
     private final Findings findings;
     private final Map<String, ProxyDraft> frontends = new TreeMap<>();
     private final Map<String, ProxyDraft> backends = new TreeMap<>();
     private final Set<String> tables = new TreeSet<>();
 
-    NameCheck(Load load, List<ProxyDraft> proxies, Findings findings) {
+    NameCheck(LoadContext load, List<ProxyDraft> proxies, Findings findings) {
         this.load = load;
         this.proxies = proxies;
         this.findings = findings;
@@ -59,21 +59,21 @@ final class NameCheck {
     }
 
     private void declare(ProxyDraft proxy) {
-        ProxyDraft twin = null;
+        ProxyDraft duplicate = null;
         if (proxy.hasFrontend()) {
-            twin = frontends.putIfAbsent(proxy.name(), proxy);
+            duplicate = frontends.putIfAbsent(proxy.name(), proxy);
         }
-        if (proxy.hasBackend() && twin == null) {
-            twin = backends.putIfAbsent(proxy.name(), proxy);
+        if (proxy.hasBackend() && duplicate == null) {
+            duplicate = backends.putIfAbsent(proxy.name(), proxy);
         }
-        if (twin != null) {
+        if (duplicate != null) {
             findings.error(
                     Findings.nameOf(proxy.section),
                     "'%s' has the name of '%s' at %s"
                             .formatted(
                                     proxy.section.label(),
-                                    twin.section.label(),
-                                    twin.section.position()),
+                                    duplicate.section.label(),
+                                    duplicate.section.position()),
                     "give it another name");
         }
         if (proxy.stickTable != null && !tables.add(proxy.name())) {
@@ -88,14 +88,14 @@ final class NameCheck {
         if (!proxy.hasFrontend()) {
             return;
         }
-        Word fallback = proxy.frontend.defaultBackend;
+        ConfigToken fallback = proxy.frontend.defaultBackend;
         if (fallback != null) {
             backend(proxy, "default_backend", fallback);
         }
         proxy.frontend.namedBackends.forEach(name -> backend(proxy, "use_backend", name));
     }
 
-    private void backend(ProxyDraft frontend, String directive, Word name) {
+    private void backend(ProxyDraft frontend, String directive, ConfigToken name) {
         ProxyDraft backend = backends.get(name.text());
         if (backend == null) {
             // Use HAProxy's exact message, which operators and scripts search for.
@@ -112,14 +112,14 @@ final class NameCheck {
                     "'%s' is in mode %s and cannot serve '%s' in mode %s"
                             .formatted(
                                     backend.section.label(),
-                                    word(backend.mode),
+                                    keyword(backend.mode),
                                     frontend.section.label(),
-                                    word(frontend.mode)),
+                                    keyword(frontend.mode)),
                     "give both the same mode");
         }
     }
 
-    private void mirror(Word name) {
+    private void mirror(ConfigToken name) {
         ProxyDraft backend = backends.get(name.text());
         if (backend == null) {
             findings.missing(name, "backend", name.text(), backends.keySet());
@@ -131,11 +131,11 @@ final class NameCheck {
         }
     }
 
-    private static String word(Proxy.Mode mode) {
+    private static String keyword(Proxy.Mode mode) {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 
-    private void reference(Reference reference, Word at) {
+    private void reference(Reference reference, ConfigToken at) {
         String name = reference.name();
         switch (reference.type()) {
             case FRONTEND -> known(at, "frontend", name, frontends.keySet());
@@ -147,13 +147,13 @@ final class NameCheck {
         }
     }
 
-    private void known(Word at, String what, String name, Set<String> names) {
+    private void known(ConfigToken at, String what, String name, Set<String> names) {
         if (!names.contains(name)) {
             findings.missing(at, what, name, names);
         }
     }
 
-    private void server(Word at, String name) {
+    private void server(ConfigToken at, String name) {
         int slash = name.indexOf('/');
         if (slash < 0) {
             return;

@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.ServerName;
-import io.aplomb.balancer.model.ServerName.First;
+import io.aplomb.balancer.model.ServerName.InitAddress;
 import io.aplomb.base.net.IpNetwork;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Mutable DNS resolution settings of a server being parsed. */
 final class NamingDraft {
 
-    private static final List<First> USUAL = List.of(new First.Last(), new First.OfSystem());
+    private static final List<InitAddress> DEFAULT_INIT_ADDRESSES = List.of(new InitAddress.Last(), new InitAddress.Libc());
 
     @Nullable Resolvers resolvers;
 
     /** Null unless {@code init-addr} is set. */
-    @Nullable List<First> first;
+    @Nullable List<InitAddress> initAddresses;
 
     boolean prefersV4;
     List<IpNetwork> networks = List.of();
@@ -26,7 +26,7 @@ final class NamingDraft {
     NamingDraft copy() {
         NamingDraft copy = new NamingDraft();
         copy.resolvers = resolvers;
-        copy.first = first;
+        copy.initAddresses = initAddresses;
         copy.prefersV4 = prefersV4;
         copy.networks = networks;
         copy.sharesAddresses = sharesAddresses;
@@ -36,20 +36,20 @@ final class NamingDraft {
 
     /** Appends {@code none} to {@code init-addr}. */
     void allowNone() {
-        first = new ArrayList<>(first == null ? USUAL : first);
-        first.add(new First.Later());
+        initAddresses = new ArrayList<>(initAddresses == null ? DEFAULT_INIT_ADDRESSES : initAddresses);
+        initAddresses.add(new InitAddress.Deferred());
     }
 
     ServerName build(String name) {
         return new ServerName(
-                name, first(name), resolvers, prefersV4, networks, sharesAddresses, keepsWeight);
+                name, initAddresses(name), resolvers, prefersV4, networks, sharesAddresses, keepsWeight);
     }
 
     /** Returns the initial address sources. The system resolver cannot look up SRV names. */
-    private List<First> first(String name) {
+    private List<InitAddress> initAddresses(String name) {
         if (ServerName.isService(name)) {
-            return List.of(new First.Last(), new First.Later());
+            return List.of(new InitAddress.Last(), new InitAddress.Deferred());
         }
-        return first == null ? USUAL : first;
+        return initAddresses == null ? DEFAULT_INIT_ADDRESSES : initAddresses;
     }
 }

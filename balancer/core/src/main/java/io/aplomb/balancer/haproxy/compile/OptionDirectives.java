@@ -1,12 +1,12 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.haproxy.value.TimeValue;
-import io.aplomb.balancer.model.Holding;
+import io.aplomb.balancer.model.HoldLimits;
 import io.aplomb.balancer.model.HttpSettings.AddressHeader;
 import io.aplomb.balancer.model.HttpSettings.ConnectionMode;
 import io.aplomb.balancer.model.HttpSettings.HeaderNames;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ final class OptionDirectives {
     static void register(Registry<ProxyDraft> registry) {
         for (Flag flag : Flag.values()) {
             registry.onInvertible(
-                    "option " + flag.word(), (line, proxy) -> flag(line, proxy, flag));
+                    "option " + flag.keyword(), (line, proxy) -> flag(line, proxy, flag));
         }
         connection(registry, "http-keep-alive", ConnectionMode.KEEP_ALIVE);
         connection(registry, "http-server-close", ConnectionMode.SERVER_CLOSE);
@@ -75,7 +75,7 @@ final class OptionDirectives {
                                 line.integer("a number of connections", 0, Short.MAX_VALUE));
     }
 
-    private static void flag(Line line, ProxyDraft proxy, Flag flag) throws Refusal {
+    private static void flag(Line line, ProxyDraft proxy, Flag flag) throws InvalidLineException {
         line.end();
         if (line.isModified()) {
             proxy.flags.remove(flag);
@@ -85,12 +85,12 @@ final class OptionDirectives {
     }
 
     private static void connection(
-            Registry<ProxyDraft> registry, String word, ConnectionMode mode) {
-        registry.onInvertible("option " + word, (line, proxy) -> connection(line, proxy, mode));
+            Registry<ProxyDraft> registry, String token, ConnectionMode mode) {
+        registry.onInvertible("option " + token, (line, proxy) -> connection(line, proxy, mode));
     }
 
     /** Handles {@code option httpclose} with a warning: old configurations carry it from before keep-alive was safe. */
-    private static void closeBoth(Line line, ProxyDraft proxy) throws Refusal {
+    private static void closeBoth(Line line, ProxyDraft proxy) throws InvalidLineException {
         connection(line, proxy, ConnectionMode.CLOSE);
         if (!line.isModified()) {
             line.warning(
@@ -102,7 +102,7 @@ final class OptionDirectives {
 
     /** Sets the connection mode. Negating the current mode restores keep-alive, HAProxy's default. */
     private static void connection(Line line, ProxyDraft proxy, ConnectionMode mode)
-            throws Refusal {
+            throws InvalidLineException {
         line.end();
         if (!line.isModified()) {
             proxy.http.connectionMode = mode;
@@ -111,7 +111,7 @@ final class OptionDirectives {
         }
     }
 
-    private static void redispatch(Line line, ProxyDraft proxy) throws Refusal {
+    private static void redispatch(Line line, ProxyDraft proxy) throws InvalidLineException {
         if (line.isModified()) {
             proxy.backend.redispatchInterval = 0;
         } else {
@@ -121,56 +121,56 @@ final class OptionDirectives {
         line.end();
     }
 
-    private static void hold(Line line, ProxyDraft proxy) throws Refusal {
+    private static void hold(Line line, ProxyDraft proxy) throws InvalidLineException {
         if (line.isModified()) {
             line.end();
             proxy.backend.hold = null;
             return;
         }
-        Word time = line.take("a time such as 30s");
+        ConfigToken time = line.take("a time such as 30s");
         long timeMs = line.value(time, TimeValue::parseMs);
         if (timeMs == 0) {
             throw line.error(time, "the hold time cannot be zero", "use: no option hold");
         }
-        int requests = Holding.DEFAULT_REQUESTS;
-        long bytes = Holding.DEFAULT_BYTES;
+        int requests = HoldLimits.DEFAULT_REQUESTS;
+        long bytes = HoldLimits.DEFAULT_BYTES;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "max" -> requests = line.integer("a number of requests", 1, Integer.MAX_VALUE);
                 case "bytes" -> bytes = line.size("a size such as 64m", Integer.MAX_VALUE);
-                default -> throw line.unknown(word, "parameter", List.of("max", "bytes"));
+                default -> throw line.unknown(token, "parameter", List.of("max", "bytes"));
             }
         }
-        proxy.backend.hold = new Holding(timeMs, requests, bytes);
+        proxy.backend.hold = new HoldLimits(timeMs, requests, bytes);
     }
 
     private static @Nullable AddressHeader addressHeader(Line line, String defaultName)
-            throws Refusal {
+            throws InvalidLineException {
         String header = defaultName;
         IpNetwork except = null;
         boolean ifNone = false;
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "except" -> except = network(line);
                 case "header" -> header = line.text("a header name");
                 case "if-none" -> ifNone = true;
                 default ->
                         throw line.unknown(
-                                word, "parameter", List.of("except", "header", "if-none"));
+                                token, "parameter", List.of("except", "header", "if-none"));
             }
         }
         return line.isModified() ? null : new AddressHeader(header, except, ifNone);
     }
 
-    private static IpNetwork network(Line line) throws Refusal {
-        Word word = line.take("a network such as 127.0.0.0/8");
-        IpNetwork network = IpNetwork.parse(word.text());
+    private static IpNetwork network(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a network such as 127.0.0.0/8");
+        IpNetwork network = IpNetwork.parse(token.text());
         if (network == null) {
             throw line.error(
-                    word,
-                    "'%s' is not a network".formatted(word.text()),
+                    token,
+                    "'%s' is not a network".formatted(token.text()),
                     "expected an address or ADDRESS/BITS such as 127.0.0.0/8");
         }
         return network;
@@ -200,7 +200,7 @@ final class OptionDirectives {
 
     private static void choose(Line line, ProxyDraft proxy, LogDraft.Style style) {
         proxy.log.style = style;
-        proxy.log.chosenAt = line.words().get(1);
+        proxy.log.chosenAt = line.tokens().get(1);
         proxy.log.customFormat = null;
     }
 }

@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.keyword.Keyword;
 import io.aplomb.balancer.haproxy.keyword.KeywordTable;
 import io.aplomb.balancer.haproxy.keyword.Scope;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +14,10 @@ final class OtherOptions {
     private OtherOptions() {}
 
     /** Skips the arguments of an option that the keyword check has already reported. */
-    static void skip(Line line, Word word, Scope scope, Set<String> handled) throws Refusal {
-        @Nullable Keyword keyword = KeywordTable.standard().find(scope, word.text()).orElse(null);
+    static void skip(Line line, ConfigToken token, Scope scope, Set<String> handled) throws InvalidLineException {
+        @Nullable Keyword keyword = KeywordTable.standard().find(scope, token.text()).orElse(null);
         if (keyword == null) {
-            throw line.unknown(word, scope.label() + " parameter", handled);
+            throw line.unknown(token, scope.label() + " parameter", handled);
         }
         if (keyword.arguments() == Keyword.REST) {
             line.rest();

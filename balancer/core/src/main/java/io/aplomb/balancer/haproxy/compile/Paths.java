@@ -2,8 +2,8 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import org.jspecify.annotations.Nullable;
 
 /** Resolution and existence checks for the files that a configuration refers to. */
@@ -16,8 +16,8 @@ final class Paths {
     }
 
     /** Sets the base directory of relative paths; null for the working directory. */
-    void beginAt(@Nullable String directory) {
-        files.beginAt(directory);
+    void setBaseDirectory(@Nullable String directory) {
+        files.setBaseDirectory(directory);
     }
 
     /** Returns the base directory of relative paths. */
@@ -26,44 +26,44 @@ final class Paths {
     }
 
     /** Parses the next token as the path of an existing file. */
-    String file(Line line, @Nullable String base, String expected) throws Refusal {
-        Word word = line.take(expected);
-        String path = resolved(base, word.text());
-        check(line, word, path, expected);
+    String file(Line line, @Nullable String base, String expected) throws InvalidLineException {
+        ConfigToken token = line.take(expected);
+        String path = resolved(base, token.text());
+        check(line, token, path, expected);
         return path;
     }
 
     /** Fails if the file does not exist. */
-    void check(Line line, Word word, String path, String expected) throws Refusal {
+    void check(Line line, ConfigToken token, String path, String expected) throws InvalidLineException {
         if (files.kindAt(path) != FileResolver.Kind.FILE) {
-            refuseIfDenied(line, word, path);
-            throw line.error(word, "no file '%s'".formatted(path), "expected " + expected);
+            failIfDenied(line, token, path);
+            throw line.error(token, "no file '%s'".formatted(path), "expected " + expected);
         }
     }
 
     /** Parses the next token as the path of an existing file or directory. */
-    String fileOrDirectory(Line line, @Nullable String base, String expected) throws Refusal {
-        Word word = line.take(expected);
-        String path = resolved(base, word.text());
+    String fileOrDirectory(Line line, @Nullable String base, String expected) throws InvalidLineException {
+        ConfigToken token = line.take(expected);
+        String path = resolved(base, token.text());
         if (files.kindAt(path) == FileResolver.Kind.ABSENT) {
-            refuseIfDenied(line, word, path);
+            failIfDenied(line, token, path);
             throw line.error(
-                    word, "no file or directory '%s'".formatted(path), "expected " + expected);
+                    token, "no file or directory '%s'".formatted(path), "expected " + expected);
         }
         return path;
     }
 
     /** Parses the argument of {@code ca-file}: a file, a directory or the system trust store. */
-    String authorities(Line line, @Nullable String base) throws Refusal {
+    String authorities(Line line, @Nullable String base) throws InvalidLineException {
         return line.takeIf(CertificateSearch.SYSTEM_CA)
                 ? CertificateSearch.SYSTEM_CA
                 : fileOrDirectory(line, base, "a file of CAs");
     }
 
-    private void refuseIfDenied(Line line, Word word, String path) throws Refusal {
+    private void failIfDenied(Line line, ConfigToken token, String path) throws InvalidLineException {
         if (files.isDeniedAt(path)) {
             throw line.error(
-                    word,
+                    token,
                     "cannot read '%s': Permission denied".formatted(path),
                     "make it readable by the 'user' of the process, or restart; a reload"
  + " reads files as root only in master mode");
@@ -75,17 +75,17 @@ final class Paths {
     }
 
     /** Reads the file that the token names. */
-    Bytes bytes(Line line, Word word) throws Refusal {
-        return switch (files.read(word.text())) {
-            case FileResolver.Content.Octets(Bytes bytes) -> bytes;
+    Bytes bytes(Line line, ConfigToken token) throws InvalidLineException {
+        return switch (files.read(token.text())) {
+            case FileResolver.Content.Data(Bytes bytes) -> bytes;
             case FileResolver.Content.Unreadable(String reason) ->
-                    throw line.error(word, "cannot read '%s': %s".formatted(word.text(), reason));
+                    throw line.error(token, "cannot read '%s': %s".formatted(token.text(), reason));
         };
     }
 
     /** Resolves a path against an optional base directory and the default path. */
     String resolved(@Nullable String base, String path) {
-        return files.located(base == null || path.startsWith("/") ? path : base + "/" + path);
+        return files.resolve(base == null || path.startsWith("/") ? path : base + "/" + path);
     }
 
     /** Delegates to {@link FileResolver#address}. */

@@ -4,16 +4,16 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.pattern.PatternSet;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.HttpAction.ChangePatterns.Change;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parsers for the actions that modify maps and ACL files (manual 4.2 "http-request set-map"). */
 final class PatternActions {
 
-    private final Load load;
+    private final LoadContext load;
 
-    PatternActions(Load load) {
+    PatternActions(LoadContext load) {
         this.load = load;
     }
 
@@ -31,7 +31,7 @@ final class PatternActions {
         }
     }
 
-    private HttpAction action(Line line, RuleSite site, Change change) throws Refusal {
+    private HttpAction action(Line line, RuleSite site, Change change) throws InvalidLineException {
         if (site.argument().isEmpty()) {
             throw line.error(
                     line.last(),

@@ -9,8 +9,8 @@ import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.PeersSection.Peer;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.TlsClient;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** Reader for {@code peers} sections (manual 3.5). */
 final class PeersReader {
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final BindParameters binds;
     private final ServerParameters servers;
     private final Registry<Draft> registry = new Registry<>();
 
-    PeersReader(Load load, Directives directives) {
+    PeersReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         this.binds = new BindParameters(load);
@@ -59,12 +59,12 @@ final class PeersReader {
         // Parse bind lines first: the local server line has no address and may precede its bind
         // line.
         Comparator<Statement> bindsFirst =
-                Comparator.comparing(each -> !each.words().getFirst().text().endsWith("bind"));
+                Comparator.comparing(each -> !each.tokens().getFirst().text().endsWith("bind"));
         for (Statement statement : section.statements().stream().sorted(bindsFirst).toList()) {
             directives.read(section, statement, registry, draft);
         }
-        boolean twice = load.shared().peers.put(section.name(), draft.build(load.global())) != null;
-        directives.unique(section, twice);
+        boolean duplicate = load.shared().peers.put(section.name(), draft.build(load.global())) != null;
+        directives.checkUnique(section, duplicate);
         if (!draft.disabled && draft.bind == null && !draft.peers.isEmpty()) {
             load.diagnostics()
                     .warning(
@@ -78,11 +78,11 @@ final class PeersReader {
 
     private String localPeer() {
         String named = load.global().localPeer;
-        return named == null || load.options().peerGiven() ? load.options().localPeer() : named;
+        return named == null || load.options().hasExplicitPeer() ? load.options().localPeer() : named;
     }
 
-    private void bind(Line line, Draft draft) throws Refusal {
-        Word address = line.take("an address such as :10000");
+    private void bind(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken address = line.take("an address such as :10000");
         EndpointSpec endpoint =
                 Addresses.listening(line, address, load.global().unixBindPrefix).getFirst();
         BindDraft bind = draft.listening(address, load.global());
@@ -94,12 +94,12 @@ final class PeersReader {
         draft.bind = bind.build(endpoint, 1, load.global());
     }
 
-    private void defaultBind(Line line, Draft draft) throws Refusal {
+    private void defaultBind(Line line, Draft draft) throws InvalidLineException {
         binds.parameters(line, draft.listening(line.keyword(), load.global()));
     }
 
-    private void peer(Line line, Draft draft) throws Refusal {
-        Word name = line.take("a name");
+    private void peer(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         if (draft.peers.stream().anyMatch(peer -> peer.name().equals(name.text()))) {
             throw line.error(name, "duplicate peer '%s'".formatted(name.text()));
         }
@@ -114,7 +114,7 @@ final class PeersReader {
         if (local && own != null && !line.hasNext()) {
             endpoint = own.endpoint();
         } else {
-            Word address = line.take("an address");
+            ConfigToken address = line.take("an address");
             endpoint = local ? Addresses.peer(line, address) : remote(line, address);
             if (local && own == null) {
                 listen(draft, draft.listening(address, load.global()), endpoint);
@@ -126,9 +126,9 @@ final class PeersReader {
         draft.peers.add(new Peer(name.text(), endpoint, tls, name.position()));
     }
 
-    private static EndpointSpec remote(Line line, Word address) throws Refusal {
+    private static EndpointSpec remote(Line line, ConfigToken address) throws InvalidLineException {
         EndpointSpec endpoint = Addresses.plain(line, address);
-        if (!ServerCheckup.hasFixedPort(endpoint)) {
+        if (!ServerValidator.hasFixedPort(endpoint)) {
             line.advice(
                     address,
                     "a peer without a port cannot be connected to; it can only connect to this one",
@@ -137,8 +137,8 @@ final class PeersReader {
         return endpoint;
     }
 
-    private void table(Line line, Draft draft) throws Refusal {
-        Word name = line.take("a name");
+    private void table(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         String full = draft.section.name() + "/" + name.text();
         StickTableSpec table = directives.stick().peersTable(line, full, draft.section.name());
         load.shared().peerTables.add(full);
@@ -163,7 +163,7 @@ final class PeersReader {
         }
 
         /** Returns the section's single listener, including any {@code default-bind} settings. */
-        BindDraft listening(Word at, GlobalDraft global) {
+        BindDraft listening(ConfigToken at, GlobalDraft global) {
             if (listening == null) {
                 listening = new BindDraft(at, List.of(), global);
             }
@@ -171,13 +171,13 @@ final class PeersReader {
         }
 
         PeersSection build(GlobalDraft global) {
-            boolean together =
+            boolean active =
                     !disabled && peers.stream().anyMatch(peer -> peer.name().equals(localPeer));
             return new PeersSection(
                     section.name(),
                     localPeer,
-                    together ? bind : null,
-                    together ? peers : List.of(),
+                    active ? bind : null,
+                    active ? peers : List.of(),
                     tables,
                     log,
                     global.peerUpdatesAtOnce);

@@ -3,17 +3,17 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.PersistRule;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 
 /** Handlers for {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual 4.2). */
 final class PersistDirectives {
 
     private static final String DEFAULT_RDP_COOKIE = "msts";
 
-    private final Load load;
+    private final LoadContext load;
 
-    PersistDirectives(Load load) {
+    PersistDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -25,7 +25,7 @@ final class PersistDirectives {
         registry.on("persist rdp-cookie", PersistDirectives::rdpCookie);
     }
 
-    private void exception(Line line, ProxyDraft proxy, PersistRule.Kind kind) throws Refusal {
+    private void exception(Line line, ProxyDraft proxy, PersistRule.Kind kind) throws InvalidLineException {
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
@@ -34,13 +34,13 @@ final class PersistDirectives {
     }
 
     /** Handles {@code persist rdp-cookie(NAME)}, where the name is part of the keyword token. */
-    private static void rdpCookie(Line line, ProxyDraft proxy) throws Refusal {
-        Word word = line.last();
-        int open = word.text().indexOf('(');
-        if (open >= 0 && !word.text().endsWith(")")) {
-            throw line.error(word, "missing ')' after the name of the cookie");
+    private static void rdpCookie(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken token = line.last();
+        int open = token.text().indexOf('(');
+        if (open >= 0 && !token.text().endsWith(")")) {
+            throw line.error(token, "missing ')' after the name of the cookie");
         }
-        String name = open < 0 ? "" : word.text().substring(open + 1, word.text().length() - 1);
+        String name = open < 0 ? "" : token.text().substring(open + 1, token.text().length() - 1);
         line.end();
         proxy.backend.rdpCookie = name.isEmpty() ? DEFAULT_RDP_COOKIE : name;
     }

@@ -20,12 +20,12 @@ final class ProgramCheckDirectives {
         registry.on(
                 "external-check command",
                 (line, proxy) ->
-                        proxy.backend.check.command = GlobalDirectives.only(line, "a program"));
+                        proxy.backend.check.command = GlobalDirectives.soleArgument(line, "a program"));
         registry.on(
                 "external-check path",
                 (line, proxy) ->
                         proxy.backend.check.commandPath =
-                                GlobalDirectives.only(line, "directories such as /usr/bin:/bin"));
+                                GlobalDirectives.soleArgument(line, "directories such as /usr/bin:/bin"));
     }
 
     /** Checks that external checks are allowed and that a command is set. */

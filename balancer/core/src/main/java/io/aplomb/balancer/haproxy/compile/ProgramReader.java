@@ -2,15 +2,15 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.model.Program;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reader for {@code program} sections (manual 3.7). */
 final class ProgramReader {
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
@@ -21,12 +21,12 @@ final class ProgramReader {
         private boolean startsOnReload = true;
     }
 
-    ProgramReader(Load load, Directives directives) {
+    ProgramReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on(
                 "command",
-                (line, draft) -> draft.command = line.rest().stream().map(Word::text).toList());
+                (line, draft) -> draft.command = line.rest().stream().map(ConfigToken::text).toList());
         registry.on("user", (line, draft) -> draft.user = account(line, load.global().user));
         registry.on("group", (line, draft) -> draft.group = account(line, load.global().group));
         registry.onInvertible(
@@ -55,13 +55,13 @@ final class ProgramReader {
                         draft.user,
                         draft.group,
                         draft.startsOnReload);
-        directives.unique(
+        directives.checkUnique(
                 section, load.global().lifecycle.programs.put(section.name(), program) != null);
     }
 
     /** Parses a user or group, returning null if it is the proxy's own. Another account requires a root proxy, because no master process retains root. */
-    private @Nullable String account(Line line, @Nullable String own) throws Refusal {
-        Word name = line.take("a name");
+    private @Nullable String account(Line line, @Nullable String own) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         if (name.text().equals(own)) {
             return null;
         }

@@ -3,13 +3,13 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.HealthCheck;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,9 +42,9 @@ final class ProtocolChecks {
 
     private static final int POSTGRESQL_PROTOCOL = 196_608;
 
-    private final Load load;
+    private final LoadContext load;
 
-    ProtocolChecks(Load load) {
+    ProtocolChecks(LoadContext load) {
         this.load = load;
     }
 
@@ -64,7 +64,7 @@ final class ProtocolChecks {
     /** Parser that turns one protocol's arguments into its script. */
     @FunctionalInterface
     private interface Script {
-        List<CheckStep> read(Line line) throws Refusal;
+        List<CheckStep> read(Line line) throws InvalidLineException;
     }
 
     private static void on(Registry<ProxyDraft> registry, String option, Script script) {
@@ -87,14 +87,14 @@ final class ProtocolChecks {
         return List.of(
                 send("*1\r\n$4\r\nPING\r\n"),
                 expect(
-                        new Expectation.Text(octets("+PONG\r\n")),
+                        new Expectation.Text(bytes("+PONG\r\n")),
                         0,
                         "L7STS",
                         format(line, FIRST_LINE),
                         Expressions.literal("Redis server is ok")));
     }
 
-    private List<CheckStep> smtp(Line line) throws Refusal {
+    private List<CheckStep> smtp(Line line) throws InvalidLineException {
         String hello = "HELO localhost";
         if (line.hasNext()) {
             String command = line.text("HELO or EHLO").toUpperCase(Locale.ROOT);
@@ -112,19 +112,19 @@ final class ProtocolChecks {
                 smtpReply(line, "^2\\d\\d[- \r]", 4));
     }
 
-    private CheckStep smtpReply(Line line, String pattern, int minBytes) throws Refusal {
-        LogFormat words = format(line, SMTP_TEXT);
+    private CheckStep smtpReply(Line line, String pattern, int minBytes) throws InvalidLineException {
+        LogFormat replyText = format(line, SMTP_TEXT);
         SampleExpression code =
                 load.expressions()
                         .expression(line.keyword(), "res.payload(0,3)", UsePoint.HEALTH_CHECK);
         return new CheckStep.Expect(
-                null, false, text(pattern), minBytes, null, "L7STS", null, words, words, code);
+                null, false, text(pattern), minBytes, null, "L7STS", null, replyText, replyText, code);
     }
 
     /** Returns the script of {@code ssl-hello-chk}. Any TLS server replies to a hello with a handshake record or an alert. */
     private List<CheckStep> sslHello(Line line) {
         return List.of(
-                new CheckStep.Send(null, SslHello.octets()),
+                new CheckStep.Send(null, SslHello.bytes()),
                 new CheckStep.Expect(
                         null,
                         false,
@@ -144,10 +144,10 @@ final class ProtocolChecks {
                 expect(new Expectation.LdapBound()));
     }
 
-    private List<CheckStep> postgresql(Line line) throws Refusal {
+    private List<CheckStep> postgresql(Line line) throws InvalidLineException {
         line.oneOf("parameter", List.of("user"));
-        Word user = line.take("a user name");
-        byte[] parameters = Octets.of("user\0" + user.text() + "\0\0");
+        ConfigToken user = line.take("a user name");
+        byte[] parameters = ByteStrings.of("user\0" + user.text() + "\0\0");
         ByteBuffer startup = ByteBuffer.allocate(2 * Integer.BYTES + parameters.length);
         startup.putInt(startup.capacity()).putInt(POSTGRESQL_PROTOCOL).put(parameters);
         return List.of(
@@ -162,7 +162,7 @@ final class ProtocolChecks {
                         Expressions.literal("PostgreSQL server is ok")));
     }
 
-    private List<CheckStep> mysql(Line line) throws Refusal {
+    private List<CheckStep> mysql(Line line) throws InvalidLineException {
         CheckStep greeting = expect(new Expectation.MySqlPackets(1));
         if (!line.hasNext()) {
             return List.of(CheckStep.Connect.byDefault(true), greeting);
@@ -181,11 +181,11 @@ final class ProtocolChecks {
     }
 
     private static CheckStep send(String text) {
-        return new CheckStep.Send(null, octets(text));
+        return new CheckStep.Send(null, bytes(text));
     }
 
-    private static Bytes octets(String text) {
-        return Bytes.of(Octets.of(text));
+    private static Bytes bytes(String text) {
+        return Bytes.of(ByteStrings.of(text));
     }
 
     private LogFormat format(Line line, String text) {
@@ -197,7 +197,7 @@ final class ProtocolChecks {
     }
 
     private static Expectation digits(String pattern) {
-        return new Expectation.OctetsPattern(Pattern.compile(pattern));
+        return new Expectation.BinaryPattern(Pattern.compile(pattern));
     }
 
     private static CheckStep expect(Expectation expectation) {

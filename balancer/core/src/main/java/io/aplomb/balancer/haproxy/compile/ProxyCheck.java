@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.TlsServer;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ final class ProxyCheck {
 
     private final ProxyDraft proxy;
     private final Findings findings;
-    private final Word name;
+    private final ConfigToken name;
 
     ProxyCheck(ProxyDraft proxy, Findings findings) {
         this.proxy = proxy;
@@ -67,7 +67,7 @@ final class ProxyCheck {
                     "missing timeouts for '%s': connections of dead peers would never end"
                             .formatted(proxy.section.label()),
                     missing.stream()
-                            .map(word -> "timeout " + word + " 30s")
+                            .map(token -> "timeout " + token + " 30s")
                             .collect(Collectors.joining(", ", "add: ", "")));
         }
     }
@@ -83,8 +83,8 @@ final class ProxyCheck {
                 proxy.frontend.defaultBackend != null
                         || !proxy.frontend.useBackends.isEmpty()
                         || proxy.hasBackend();
-        boolean answers = proxy.stats.enabledAt != null || proxy.rules.httpRuleAt != null;
-        if (!serves && !answers) {
+        boolean respondsLocally = proxy.stats.enabledAt != null || proxy.rules.httpRuleAt != null;
+        if (!serves && !respondsLocally) {
             findings.advice(
                     name,
                     "'%s' has no default_backend: requests get status 503"
@@ -97,7 +97,7 @@ final class ProxyCheck {
     }
 
     private void tls(BindDraft bind) {
-        Word at = bind.tls.at;
+        ConfigToken at = bind.tls.at;
         if (at != null && bind.tls.generates && bind.tls.signerFile == null) {
             findings.error(
                     at,
@@ -128,11 +128,11 @@ final class ProxyCheck {
 
     /** Warns about settings that need an HTTP message, which is never parsed in TCP mode. */
     private void httpOnly() {
-        Word rule = proxy.rules.httpRuleAt;
+        ConfigToken rule = proxy.rules.httpRuleAt;
         if (rule != null) {
             ignored(rule, "HTTP rules");
         }
-        Word routing = proxy.frontend.httpRoutingAt;
+        ConfigToken routing = proxy.frontend.httpRoutingAt;
         if (routing != null && proxy.rules.inspectDelayMs == 0) {
             findings.warning(
                     routing,
@@ -161,16 +161,16 @@ final class ProxyCheck {
         }
     }
 
-    private void ignored(Word at, String what) {
+    private void ignored(ConfigToken at, String subject) {
         findings.warning(
                 at,
-                "%s of '%s' have no effect in mode tcp".formatted(what, proxy.section.label()),
+                "%s of '%s' have no effect in mode tcp".formatted(subject, proxy.section.label()),
                 "add: mode http");
     }
 
     private void logs() {
         LogDraft log = proxy.log;
-        Word chosen = log.chosenAt;
+        ConfigToken chosen = log.chosenAt;
         boolean httpLog =
                 switch (log.style) {
                     case HTTP, HTTP_CLF, HTTPS -> true;
@@ -187,7 +187,7 @@ final class ProxyCheck {
     }
 
     private void statistics() {
-        Word admin = proxy.stats.adminAt;
+        ConfigToken admin = proxy.stats.adminAt;
         if (proxy.stats.enabledAt == null) {
             return;
         }

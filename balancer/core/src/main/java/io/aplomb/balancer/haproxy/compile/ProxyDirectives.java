@@ -1,9 +1,9 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.Proxy;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Handlers for the general proxy directives: mode, state and limits (manual 4.2). */
@@ -19,7 +19,7 @@ final class ProxyDirectives {
         registry.on("enabled", (line, proxy) -> proxy.disabled = false);
         registry.on(
                 "description",
-                (line, proxy) -> proxy.description = Octets.decodeUtf8(line.restText("a text")));
+                (line, proxy) -> proxy.description = ByteStrings.decodeUtf8(line.restText("a text")));
         registry.on(
                 "id",
                 (line, proxy) -> {
@@ -45,30 +45,30 @@ final class ProxyDirectives {
                         proxy.backend.serverStateName =
                                 line.takeIf("use-backend-name") || !line.hasNext()
                                         ? null
-                                        : Octets.decodeUtf8(line.text("a name")));
+                                        : ByteStrings.decodeUtf8(line.text("a name")));
     }
 
-    private static int connections(Line line) throws Refusal {
+    private static int connections(Line line) throws InvalidLineException {
         int number = line.integer("a number", 0, MAX_CONNECTIONS);
         line.end();
         return number;
     }
 
-    private static void mode(Line line, ProxyDraft proxy) throws Refusal {
-        Word word = line.take("a mode: tcp or http");
+    private static void mode(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken token = line.take("a mode: tcp or http");
         line.end();
         proxy.mode =
-                switch (word.text()) {
+                switch (token.text()) {
                     case "tcp" -> Proxy.Mode.TCP;
                     case "http" -> Proxy.Mode.HTTP;
                     case "health" -> {
                         line.warning(
-                                word,
+                                token,
                                 "'mode health' was removed in HAProxy 2.4",
                                 "write: mode http and http-request return status 200");
                         yield Proxy.Mode.HEALTH;
                     }
-                    default -> throw line.unknown(word, "mode", List.of("tcp", "http"));
+                    default -> throw line.unknown(token, "mode", List.of("tcp", "http"));
                 };
     }
 }

@@ -6,7 +6,7 @@ import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.TcpAction;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class ProxyDraft {
     final FrontendDraft frontend;
     final BackendDraft backend;
     @Nullable StickTableSpec stickTable;
-    @Nullable Word stickTablePosition;
+    @Nullable ConfigToken stickTablePosition;
 
     /** Creates a section that inherits nothing. */
     ProxyDraft(Section section) {

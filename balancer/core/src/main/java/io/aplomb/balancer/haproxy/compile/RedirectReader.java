@@ -5,8 +5,8 @@ import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.HttpAction.Redirect;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class RedirectReader {
     private static final Set<Integer> CODES = Set.of(301, 302, 303, 307, 308);
     private static final int DEFAULT_CODE = 302;
 
-    private static final List<String> WORDS =
+    private static final List<String> PARAMETERS =
             List.of(
                     "code",
                     "drop-query",
@@ -27,26 +27,26 @@ final class RedirectReader {
                     "set-cookie",
                     "clear-cookie");
 
-    private final Load load;
+    private final LoadContext load;
 
-    RedirectReader(Load load) {
+    RedirectReader(LoadContext load) {
         this.load = load;
     }
 
     /** Parses a redirect, up to its condition. @param point null to treat the target as a literal, as the {@code redirect} directive does */
-    Redirect read(Line line, @Nullable UsePoint point) throws Refusal {
+    Redirect read(Line line, @Nullable UsePoint point) throws InvalidLineException {
         Redirect.@Nullable Kind kind = null;
-        Word target = line.keyword();
+        ConfigToken target = line.keyword();
         int code = DEFAULT_CODE;
         boolean dropQuery = false;
         boolean appendSlash = false;
         boolean ignoreEmpty = false;
         String cookie = null;
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "location", "prefix", "scheme" -> {
-                    kind = Redirect.Kind.valueOf(word.text().toUpperCase(Locale.ROOT));
+                    kind = Redirect.Kind.valueOf(token.text().toUpperCase(Locale.ROOT));
                     target = line.take("a target");
                 }
                 case "code" -> code = code(line);
@@ -55,7 +55,7 @@ final class RedirectReader {
                 case "ignore-empty" -> ignoreEmpty = true;
                 case "set-cookie" -> cookie = line.text("a cookie") + "; path=/;";
                 case "clear-cookie" -> cookie = line.text("a cookie") + "; path=/; Max-Age=0;";
-                default -> throw line.unknown(word, "redirect parameter", WORDS);
+                default -> throw line.unknown(token, "redirect parameter", PARAMETERS);
             }
         }
         if (kind == null) {
@@ -69,13 +69,13 @@ final class RedirectReader {
                 kind, format, code, dropQuery, appendSlash, ignoreEmpty, cookie);
     }
 
-    private static int code(Line line) throws Refusal {
-        Word word = line.take("a redirect code");
-        int code = Numbers.integer(word.text(), 300, 399);
+    private static int code(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a redirect code");
+        int code = BoundedIntegers.integer(token.text(), 300, 399);
         if (!CODES.contains(code)) {
             throw line.error(
-                    word,
-                    "'%s' is not a redirect code".formatted(word.text()),
+                    token,
+                    "'%s' is not a redirect code".formatted(token.text()),
                     "expected 301, 302, 303, 307 or 308");
         }
         return code;

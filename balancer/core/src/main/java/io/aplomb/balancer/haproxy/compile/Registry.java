@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Registry<D> {
 
     /** Number of tokens in the longest keyword, {@code capture request header}. */
-    private static final int MAX_KEYWORD_WORDS = 3;
+    private static final int MAX_KEYWORD_TOKENS = 3;
 
     private final Map<String, Handler<D>> handlers = new HashMap<>();
     private final Set<String> invertible = new HashSet<>();
@@ -40,9 +40,9 @@ final class Registry<D> {
     }
 
     /** Finds the line's handler and consumes its keyword. Returns null if there is none. */
-    @Nullable Handler<D> handlerOf(Line line) throws Refusal {
-        int words = Math.min(MAX_KEYWORD_WORDS, line.words().size());
-        for (int count = words; count > 0; count--) {
+    @Nullable Handler<D> handlerOf(Line line) throws InvalidLineException {
+        int maxTokens = Math.min(MAX_KEYWORD_TOKENS, line.tokens().size());
+        for (int count = maxTokens; count > 0; count--) {
             String keyword = line.leadingKeyword(count);
             Handler<D> handler = handlers.get(keyword);
             if (handler != null) {
@@ -51,7 +51,7 @@ final class Registry<D> {
                     throw line.error(
                             line.keyword(),
                             "'%s' cannot be prefixed with '%s'"
-                                    .formatted(keyword, line.modifierWord()));
+                                    .formatted(keyword, line.modifierKeyword()));
                 }
                 return handler;
             }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import org.jspecify.annotations.Nullable;
 
 /** File resolver that resolves relative paths against {@code default-path} (manual 3.1). Confined to the loading thread. */
@@ -16,7 +16,7 @@ final class RelativeFiles implements FileResolver {
     }
 
     /** Sets the base directory for subsequent relative paths. */
-    void beginAt(@Nullable String newDirectory) {
+    void setBaseDirectory(@Nullable String newDirectory) {
         directory = newDirectory;
     }
 
@@ -25,19 +25,19 @@ final class RelativeFiles implements FileResolver {
     }
 
     /** Resolves a path and decodes it from the configuration's byte string to Unicode. */
-    String located(String path) {
-        String name = Octets.decodeUtf8(path);
+    String resolve(String path) {
+        String name = ByteStrings.decodeUtf8(path);
         return directory == null || name.startsWith("/")
                 ? name
-                : Octets.decodeUtf8(directory) + "/" + name;
+                : ByteStrings.decodeUtf8(directory) + "/" + name;
     }
 
-    /** Returns the kind of file at a path returned by {@link #located}. */
+    /** Returns the kind of file at a path returned by {@link #resolve}. */
     Kind kindAt(String path) {
         return files.kind(path);
     }
 
-    /** Returns whether permission is denied for a path returned by {@link #located}. */
+    /** Returns whether permission is denied for a path returned by {@link #resolve}. */
     boolean isDeniedAt(String path) {
         return files.read(path) instanceof Content.Unreadable(String reason)
                 && reason.equals("Permission denied");
@@ -45,12 +45,12 @@ final class RelativeFiles implements FileResolver {
 
     @Override
     public Kind kind(String path) {
-        return files.kind(located(path));
+        return files.kind(resolve(path));
     }
 
     @Override
     public Content read(String path) {
-        return files.read(located(path));
+        return files.read(resolve(path));
     }
 
     @Override

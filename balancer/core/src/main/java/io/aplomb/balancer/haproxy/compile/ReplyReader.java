@@ -2,12 +2,12 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.ConditionParser;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.Reply;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Parser for a response specification: {@code [status N] [content-type T] [BODY] [hdr NAME FORMAT]...} (manual 4.2 "http-request return"). */
 final class ReplyReader {
 
-    private static final int LEAST_STATUS = 200;
-    private static final int MOST_STATUS = 599;
+    private static final int MIN_STATUS = 200;
+    private static final int MAX_STATUS = 599;
 
-    private static final List<String> WORDS =
+    private static final List<String> PARAMETERS =
             List.of(
                     "status",
                     "content-type",
@@ -31,24 +31,24 @@ final class ReplyReader {
                     "lf-string",
                     "hdr");
 
-    private final Load load;
+    private final LoadContext load;
     private final ErrorDirectives errors;
 
-    ReplyReader(Load load, ErrorDirectives errors) {
+    ReplyReader(LoadContext load, ErrorDirectives errors) {
         this.load = load;
         this.errors = errors;
     }
 
-    /** Parses a response, up to the condition. @param plain the default body */
-    Reply read(Line line, int defaultStatus, Reply.Body plain, UsePoint point) throws Refusal {
-        Reading reading = new Reading(line, point, defaultStatus);
+    /** Parses a response, up to the condition. @param defaultBody the default body */
+    Reply read(Line line, int defaultStatus, Reply.Body defaultBody, UsePoint point) throws InvalidLineException {
+        ReplyDraft draft = new ReplyDraft(line, point, defaultStatus);
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
-            reading.parameter(line.take("a parameter"));
+            draft.parameter(line.take("a parameter"));
         }
-        return reading.finish(plain);
+        return draft.finish(defaultBody);
     }
 
-    private final class Reading {
+    private final class ReplyDraft {
         private final Line line;
         private final UsePoint point;
         private int status;
@@ -58,18 +58,18 @@ final class ReplyReader {
 
         private @Nullable String contentType;
         private Reply.@Nullable Body body;
-        private @Nullable Word bodyAt;
-        private @Nullable Word groupName;
+        private @Nullable ConfigToken bodyAt;
+        private @Nullable ConfigToken groupName;
         private final List<Reply.Field> fields = new ArrayList<>();
 
-        Reading(Line line, UsePoint point, int defaultStatus) {
+        ReplyDraft(Line line, UsePoint point, int defaultStatus) {
             this.line = line;
             this.point = point;
             this.status = defaultStatus;
         }
 
-        void parameter(Word word) throws Refusal {
-            switch (word.text()) {
+        void parameter(ConfigToken token) throws InvalidLineException {
+            switch (token.text()) {
                 case "deny_status" -> status = status();
                 case "status" -> {
                     status = status();
@@ -78,25 +78,25 @@ final class ReplyReader {
                 case "content-type" -> contentType = line.text("a content type");
                 case "hdr" -> {
                     String name = line.text("a header name");
-                    Word value = line.take("a value");
+                    ConfigToken value = line.take("a value");
                     fields.add(
                             new Reply.Field(name, load.expressions().format(line, value, point)));
                 }
-                default -> body(word);
+                default -> body(token);
             }
         }
 
-        private int status() throws Refusal {
-            return line.integer("a status", LEAST_STATUS, MOST_STATUS);
+        private int status() throws InvalidLineException {
+            return line.integer("a status", MIN_STATUS, MAX_STATUS);
         }
 
-        private void body(Word word) throws Refusal {
+        private void body(ConfigToken token) throws InvalidLineException {
             if (body != null) {
-                throw line.error(word, "the response has two bodies");
+                throw line.error(token, "the response has two bodies");
             }
-            bodyAt = word;
+            bodyAt = token;
             body =
-                    switch (word.text()) {
+                    switch (token.text()) {
                         case "default-errorfiles" -> new Reply.Body.DefaultErrors();
                         case "errorfile" -> raw(line.take("a file"));
                         case "errorfiles" -> {
@@ -107,27 +107,27 @@ final class ReplyReader {
                         case "file" ->
                                 new Reply.Body.Fixed(load.paths().bytes(line, line.take("a file")));
                         case "string" ->
-                                new Reply.Body.Fixed(Bytes.of(Octets.of(line.text("a text"))));
+                                new Reply.Body.Fixed(Bytes.of(ByteStrings.of(line.text("a text"))));
                         case "lf-string" ->
                                 new Reply.Body.Computed(
                                         load.expressions()
                                                 .format(line, line.take("a log format"), point));
                         case "lf-file" -> computedFile(line.take("a file"));
-                        default -> throw line.unknown(word, "response parameter", WORDS);
+                        default -> throw line.unknown(token, "response parameter", PARAMETERS);
                     };
         }
 
-        private Reply.Body raw(Word path) throws Refusal {
+        private Reply.Body raw(ConfigToken path) throws InvalidLineException {
             return new Reply.Body.RawMessage(
                     path.is("/dev/null") ? Bytes.EMPTY : load.paths().bytes(line, path));
         }
 
-        private Reply.Body computedFile(Word path) throws Refusal {
-            String text = Octets.text(load.paths().bytes(line, path).toArray());
+        private Reply.Body computedFile(ConfigToken path) throws InvalidLineException {
+            String text = ByteStrings.text(load.paths().bytes(line, path).toArray());
             return new Reply.Body.Computed(load.expressions().format(line, path, text, point));
         }
 
-        private Reply.Body group(Word name) throws Refusal {
+        private Reply.Body group(ConfigToken name) throws InvalidLineException {
             ErrorReply reply = errors.group(line, name).get(status);
             if (reply instanceof ErrorReply.Raw(Bytes message)) {
                 return new Reply.Body.RawMessage(message);
@@ -140,13 +140,13 @@ final class ReplyReader {
             return new Reply.Body.Empty();
         }
 
-        Reply finish(Reply.Body plain) throws Refusal {
+        Reply finish(Reply.Body defaultBody) throws InvalidLineException {
             if (groupName != null) {
                 body = group(groupName);
             }
             Reply.Body chosen =
                     body == null
-                            ? (bare || !fields.isEmpty() ? new Reply.Body.Empty() : plain)
+                            ? (bare || !fields.isEmpty() ? new Reply.Body.Empty() : defaultBody)
                             : body;
             boolean payload =
                     chosen instanceof Reply.Body.Computed

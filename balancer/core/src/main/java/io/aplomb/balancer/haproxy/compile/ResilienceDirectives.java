@@ -1,8 +1,8 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resilience;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Handlers for {@code option outlier-ejection}, {@code option circuit-breaker} and {@code option retry-budget}. */
@@ -23,35 +23,35 @@ final class ResilienceDirectives {
                 (line, proxy) -> proxy.backend.budget = isOff(line) ? null : budget(line));
     }
 
-    private static boolean isOff(Line line) throws Refusal {
+    private static boolean isOff(Line line) throws InvalidLineException {
         if (line.isModified()) {
             line.end();
         }
         return line.isModified();
     }
 
-    private static Resilience.Ejection ejection(Line line) throws Refusal {
-        Resilience.Ejection usual = Resilience.Ejection.DEFAULT;
-        int errors = usual.errors();
-        long timeMs = usual.timeMs();
+    private static Resilience.Ejection ejection(Line line) throws InvalidLineException {
+        Resilience.Ejection defaults = Resilience.Ejection.DEFAULT;
+        int errors = defaults.errors();
+        long timeMs = defaults.timeMs();
         long maxTimeMs = 0;
-        int share = usual.maxSharePercent();
+        int share = defaults.maxSharePercent();
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "errors" -> errors = line.integer("a number of failures", 1, MAX_COUNT);
                 case "time" -> timeMs = positiveTimeMs(line);
                 case "max-time" -> maxTimeMs = positiveTimeMs(line);
                 case "max-share" -> share = percent(line);
                 default ->
                         throw line.unknown(
-                                word,
+                                token,
                                 "parameter",
                                 List.of("errors", "time", "max-time", "max-share"));
             }
         }
         if (maxTimeMs == 0) {
-            maxTimeMs = Math.max(timeMs, usual.maxTimeMs());
+            maxTimeMs = Math.max(timeMs, defaults.maxTimeMs());
         } else if (maxTimeMs < timeMs) {
             throw line.error(
                     line.last(),
@@ -61,16 +61,16 @@ final class ResilienceDirectives {
         return new Resilience.Ejection(errors, timeMs, maxTimeMs, share);
     }
 
-    private static Resilience.Breaker breaker(Line line) throws Refusal {
-        Resilience.Breaker usual = Resilience.Breaker.DEFAULT;
-        int failures = usual.failuresPercent();
-        int requests = usual.minRequests();
-        long windowMs = usual.windowMs();
-        long openMs = usual.openMs();
-        int probes = usual.probes();
+    private static Resilience.Breaker breaker(Line line) throws InvalidLineException {
+        Resilience.Breaker defaults = Resilience.Breaker.DEFAULT;
+        int failures = defaults.failuresPercent();
+        int requests = defaults.minRequests();
+        long windowMs = defaults.windowMs();
+        long openMs = defaults.openMs();
+        int probes = defaults.probes();
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "failures" -> failures = percent(line);
                 case "min-requests" ->
                         requests = line.integer("a number of requests", 1, MAX_COUNT);
@@ -79,7 +79,7 @@ final class ResilienceDirectives {
                 case "probes" -> probes = line.integer("a number of requests", 1, MAX_COUNT);
                 default ->
                         throw line.unknown(
-                                word,
+                                token,
                                 "parameter",
                                 List.of("failures", "min-requests", "window", "open", "probes"));
             }
@@ -87,27 +87,27 @@ final class ResilienceDirectives {
         return new Resilience.Breaker(failures, requests, windowMs, openMs, probes);
     }
 
-    private static Resilience.Budget budget(Line line) throws Refusal {
-        Resilience.Budget usual = Resilience.Budget.DEFAULT;
-        int share = usual.sharePercent();
-        int retries = usual.minRetries();
-        long windowMs = usual.windowMs();
+    private static Resilience.Budget budget(Line line) throws InvalidLineException {
+        Resilience.Budget defaults = Resilience.Budget.DEFAULT;
+        int share = defaults.sharePercent();
+        int retries = defaults.minRetries();
+        long windowMs = defaults.windowMs();
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "share" -> share = percent(line);
                 case "min-retries" -> retries = line.integer("a number of retries", 0, MAX_COUNT);
                 case "window" -> windowMs = positiveTimeMs(line);
                 default ->
                         throw line.unknown(
-                                word, "parameter", List.of("share", "min-retries", "window"));
+                                token, "parameter", List.of("share", "min-retries", "window"));
             }
         }
         return new Resilience.Budget(share, retries, windowMs);
     }
 
     /** Parses the next token as a positive time. */
-    static long positiveTimeMs(Line line) throws Refusal {
+    static long positiveTimeMs(Line line) throws InvalidLineException {
         long timeMs = line.timeMs("a time such as 10s");
         if (timeMs == 0) {
             throw line.error(line.last(), "this time cannot be zero", "write for example 10s");
@@ -115,12 +115,12 @@ final class ResilienceDirectives {
         return timeMs;
     }
 
-    private static int percent(Line line) throws Refusal {
-        Word word = line.take("a percentage such as 50%");
-        if (!word.text().matches("(100|[1-9][0-9]?)%")) {
+    private static int percent(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a percentage such as 50%");
+        if (!token.text().matches("(100|[1-9][0-9]?)%")) {
             throw line.error(
-                    word, "'%s' is not a percentage".formatted(word.text()), "expected 1% to 100%");
+                    token, "'%s' is not a percentage".formatted(token.text()), "expected 1% to 100%");
         }
-        return Integer.parseInt(word.text().replace("%", ""));
+        return Integer.parseInt(token.text().replace("%", ""));
     }
 }

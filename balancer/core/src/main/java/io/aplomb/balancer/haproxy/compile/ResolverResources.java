@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.pattern.SampleResources;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.base.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +18,8 @@ record ResolverResources(FileResolver files) implements SampleResources {
             return List.of(); // a virtual map has no file and is filled at run time (since 3.1)
         }
         return switch (files.read(path)) {
-            case FileResolver.Content.Octets(Bytes bytes) ->
-                    Octets.text(bytes.toArray()).replaceAll(IGNORED_REST, "").lines().toList();
+            case FileResolver.Content.Data(Bytes bytes) ->
+                    ByteStrings.text(bytes.toArray()).replaceAll(IGNORED_REST, "").lines().toList();
             case FileResolver.Content.Unreadable _ -> null;
         };
     }

@@ -6,8 +6,8 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.Resolvers.Hold;
 import io.aplomb.balancer.model.Resolvers.NameServer;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,17 +25,17 @@ final class ResolversReader {
     private static final int DNS_PORT = 53;
 
     /** Minimum UDP payload size (RFC 6891, section 6.2.3). */
-    private static final int LEAST_PAYLOAD = 512;
+    private static final int MIN_PAYLOAD = 512;
 
-    private static final int MOST_PAYLOAD = 65_535;
-    private static final int MOST_TRIES = 1_000;
+    private static final int MAX_PAYLOAD = 65_535;
+    private static final int MAX_TRIES = 1_000;
     private static final long DEFAULT_PERIOD_MS = 1_000;
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
-    ResolversReader(Load load, Directives directives) {
+    ResolversReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on("nameserver", this::nameServer);
@@ -46,13 +46,13 @@ final class ResolversReader {
         registry.on(
                 "resolve_retries",
                 (line, draft) ->
-                        draft.tries = Math.max(1, line.integer("a number", 0, MOST_TRIES)));
+                        draft.tries = Math.max(1, line.integer("a number", 0, MAX_TRIES)));
         registry.on("timeout resolve", (line, draft) -> draft.resolveMs = period(line));
         registry.on("timeout retry", (line, draft) -> draft.retryMs = period(line));
         registry.on(
                 "accepted_payload_size",
                 (line, draft) ->
-                        draft.payload = line.integer("a number of bytes", LEAST_PAYLOAD, MOST_PAYLOAD));
+                        draft.payload = line.integer("a number of bytes", MIN_PAYLOAD, MAX_PAYLOAD));
     }
 
     Set<String> keywords() {
@@ -65,7 +65,7 @@ final class ResolversReader {
             directives.read(section, statement, registry, draft);
         }
         if (draft.nameServers.isEmpty()) {
-            Word at = Findings.nameOf(section);
+            ConfigToken at = Findings.nameOf(section);
             load.diagnostics()
                     .warning(
                             at.position(),
@@ -74,12 +74,12 @@ final class ResolversReader {
                                     .formatted(section.label()),
                             "add: nameserver NAME ADDRESS:53, or parse-resolv-conf");
         }
-        directives.unique(
+        directives.checkUnique(
                 section,
                 load.shared().resolvers.put(section.name(), draft.build(section.name())) != null);
     }
 
-    private static long period(Line line) throws Refusal {
+    private static long period(Line line) throws InvalidLineException {
         long periodMs = line.timeMs("a time");
         if (periodMs == 0) {
             line.warning(
@@ -91,9 +91,9 @@ final class ResolversReader {
         return periodMs;
     }
 
-    private void nameServer(Line line, Draft draft) throws Refusal {
+    private void nameServer(Line line, Draft draft) throws InvalidLineException {
         String name = line.text("a name");
-        Word at = line.take("an address such as 192.168.1.1:53");
+        ConfigToken at = line.take("an address such as 192.168.1.1:53");
 
         if (!(Addresses.resolved(load, Addresses.log(line, at).endpoint())
                         instanceof EndpointSpec.Inet(IpAddress address, int port))
@@ -111,32 +111,32 @@ final class ResolversReader {
     }
 
     /** Returns the implicit {@code default} section, which uses the system's name servers. */
-    static Resolvers ofSystem(Load load, Line line) throws Refusal {
+    static Resolvers ofSystem(LoadContext load, Line line) throws InvalidLineException {
         Draft draft = new Draft();
         draft.nameServers.addAll(systemServers(load, line));
         return draft.build(DEFAULT_NAME);
     }
 
-    private static List<NameServer> systemServers(Load load, Line line) throws Refusal {
-        Word at = line.last();
-        Word file = new Word(SYSTEM_FILE, false, at.position(), at.width());
+    private static List<NameServer> systemServers(LoadContext load, Line line) throws InvalidLineException {
+        ConfigToken at = line.last();
+        ConfigToken file = new ConfigToken(SYSTEM_FILE, false, at.position(), at.width());
         List<NameServer> found = new ArrayList<>();
         String text =
                 new String(load.paths().bytes(line, file).toArray(), StandardCharsets.ISO_8859_1);
         for (String each : text.lines().toList()) {
-            String[] words = each.strip().split("\\s+");
+            String[] fields = each.strip().split("\\s+");
             IpAddress address =
-                    words.length > 1 && words[0].equals("nameserver")
-                            ? IpAddress.parse(words[1])
+                    fields.length > 1 && fields[0].equals("nameserver")
+                            ? IpAddress.parse(fields[1])
                             : null;
             if (address != null) {
-                found.add(new NameServer(words[1], address, DNS_PORT, false));
+                found.add(new NameServer(fields[1], address, DNS_PORT, false));
             }
         }
         return found;
     }
 
-    private static void hold(Line line, Draft draft) throws Refusal {
+    private static void hold(Line line, Draft draft) throws InvalidLineException {
         String status =
                 line.oneOf(
                         "status",
@@ -158,7 +158,7 @@ final class ResolversReader {
         private int tries = 3;
         private long resolveMs = DEFAULT_PERIOD_MS;
         private long retryMs = DEFAULT_PERIOD_MS;
-        private int payload = LEAST_PAYLOAD;
+        private int payload = MIN_PAYLOAD;
         private long validMs = 10_000;
         private long obsoleteMs;
         private long absentMs = 30_000;

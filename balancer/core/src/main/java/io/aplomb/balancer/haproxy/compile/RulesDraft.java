@@ -5,7 +5,7 @@ import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.RuleSets;
 import io.aplomb.balancer.model.TcpAction;
 import io.aplomb.balancer.model.TraceFilter;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ final class RulesDraft {
     long inspectDelayMs;
 
     /** The first rule that requires HTTP mode. */
-    @Nullable Word httpRuleAt;
+    @Nullable ConfigToken httpRuleAt;
 
     long responseInspectDelayMs;
 
@@ -68,7 +68,7 @@ final class RulesDraft {
                 .flatMap(List::stream);
     }
 
-    void noteHttpRule(Word at) {
+    void noteHttpRule(ConfigToken at) {
         if (httpRuleAt == null) {
             httpRuleAt = at;
         }

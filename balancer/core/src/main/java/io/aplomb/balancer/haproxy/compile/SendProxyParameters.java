@@ -4,8 +4,8 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.SendProxy;
 import io.aplomb.balancer.model.SendProxy.Detail;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +15,9 @@ final class SendProxyParameters {
 
     private static final int MAX_TYPE = 255;
 
-    private final Load load;
+    private final LoadContext load;
 
-    SendProxyParameters(Load load) {
+    SendProxyParameters(LoadContext load) {
         this.load = load;
     }
 
@@ -47,16 +47,16 @@ final class SendProxyParameters {
         server.sendProxy.details.removeAll(List.of(details));
     }
 
-    private static void options(Line line, ServerDraft server) throws Refusal {
-        Word word = line.take("options such as ssl,authority");
+    private static void options(Line line, ServerDraft server) throws InvalidLineException {
+        ConfigToken token = line.take("options such as ssl,authority");
         List<String> known =
                 Arrays.stream(Detail.values())
                         .map(each -> each.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                         .toList();
-        for (String option : word.text().split(",")) {
+        for (String option : token.text().split(",")) {
             int at = known.indexOf(option);
             if (at < 0) {
-                throw line.unknown(word, "option", known);
+                throw line.unknown(token, "option", known);
             }
             Detail detail = Detail.values()[at];
             server.sendProxy.details.add(detail);
@@ -69,8 +69,8 @@ final class SendProxyParameters {
     }
 
     /** Handles {@code set-proxy-v2-tlv-fmt(TYPE) FORMAT}. */
-    private void field(Line line, ServerDraft server) throws Refusal {
-        Word at = line.last();
+    private void field(Line line, ServerDraft server) throws InvalidLineException {
+        ConfigToken at = line.last();
         String text = at.text().substring(at.text().indexOf('(') + 1).replace(")", "");
         int type = -1;
         try {
@@ -84,7 +84,7 @@ final class SendProxyParameters {
                     "'%s' is not the type of a field".formatted(text),
                     "write for example set-proxy-v2-tlv-fmt(0xE1) %[fc_pp_tlv(0xE1)]");
         }
-        Word format = line.take("a log format");
+        ConfigToken format = line.take("a log format");
         LogFormat value = load.expressions().format(line, format, UsePoint.SERVER_CHOICE);
         server.sendProxy.fields.add(new SendProxy.Field(type, value));
     }

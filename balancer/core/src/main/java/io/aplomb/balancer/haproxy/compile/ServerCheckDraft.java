@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerCheck;
 import io.aplomb.balancer.model.TlsClient;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,9 @@ final class ServerCheckDraft {
 
     boolean enabled;
     @Nullable EndpointSpec address;
-    @Nullable Word addressAt;
+    @Nullable ConfigToken addressAt;
     int port;
-    @Nullable Word portAt;
+    @Nullable ConfigToken portAt;
     long interMs = 2_000;
     long fastInterMs;
     long downInterMs;
@@ -33,7 +33,7 @@ final class ServerCheckDraft {
 
     List<String> alpn = List.of();
 
-    @Nullable Word protocolAt;
+    @Nullable ConfigToken protocolAt;
 
     ServerCheck.Observe observe = ServerCheck.Observe.NONE;
     ServerCheck.OnError onError = ServerCheck.OnError.FAIL_CHECK;

@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.value.TimeValue;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.ServerCheck;
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +41,9 @@ final class ServerCheckParameters {
                     "down", ServerCheck.Start.DOWN,
                     "fully-down", ServerCheck.Start.FULLY_DOWN);
 
-    private final Load load;
+    private final LoadContext load;
 
-    ServerCheckParameters(Load load) {
+    ServerCheckParameters(LoadContext load) {
         this.load = load;
     }
 
@@ -72,7 +72,7 @@ final class ServerCheckParameters {
         agent(registry);
     }
 
-    private static void protocol(Line line, ServerDraft server) throws Refusal {
+    private static void protocol(Line line, ServerDraft server) throws InvalidLineException {
         server.check.protocol = CheckRules.protocol(line);
         server.check.protocolAt = line.last();
     }
@@ -127,35 +127,35 @@ final class ServerCheckParameters {
         registry.on(
                 "agent-addr",
                 (line, server) -> {
-                    Word word = line.take("an address");
+                    ConfigToken token = line.take("an address");
                     // The value has no port, so the last colon of an IPv6 address belongs to the
                     // address.
-                    IpAddress ip = IpAddress.parse(word.text());
+                    IpAddress ip = IpAddress.parse(token.text());
                     server.check.agentAddress =
                             ip == null
-                                    ? Addresses.resolved(load, Addresses.plain(line, word))
+                                    ? Addresses.resolved(load, Addresses.plain(line, token))
                                     : new EndpointSpec.Inet(ip, 0);
                 });
         registry.on("agent-send", (line, server) -> server.check.agentSend = line.text("a text"));
     }
 
-    private EndpointSpec address(Line line, ServerDraft server) throws Refusal {
-        Word word = line.take("an address");
-        server.check.addressAt = word;
-        return Addresses.resolved(load, Addresses.plain(line, word));
+    private EndpointSpec address(Line line, ServerDraft server) throws InvalidLineException {
+        ConfigToken token = line.take("an address");
+        server.check.addressAt = token;
+        return Addresses.resolved(load, Addresses.plain(line, token));
     }
 
-    private static long interval(Line line) throws Refusal {
-        Word word = line.take("a time such as 2s");
-        long ms = line.value(word, TimeValue::parseMs);
+    private static long interval(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("a time such as 2s");
+        long ms = line.value(token, TimeValue::parseMs);
         if (ms == 0) {
-            throw line.error(word, "an interval cannot be 0");
+            throw line.error(token, "an interval cannot be 0");
         }
         return ms;
     }
 
-    private static <T> T chosen(Line line, String what, Map<String, T> choices) throws Refusal {
-        String word = line.oneOf(what, choices.keySet());
-        return Check.present(choices.get(word), what);
+    private static <T> T chosen(Line line, String what, Map<String, T> choices) throws InvalidLineException {
+        String token = line.oneOf(what, choices.keySet());
+        return Check.present(choices.get(token), what);
     }
 }

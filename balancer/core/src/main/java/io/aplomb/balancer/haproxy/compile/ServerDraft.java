@@ -7,7 +7,7 @@ import io.aplomb.balancer.model.SendProxy;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerName;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +17,11 @@ final class ServerDraft {
     String name = "";
 
     /** The token that names the server. Unused for {@code default-server}. */
-    @Nullable Word nameAt;
+    @Nullable ConfigToken nameAt;
 
     SourcePosition position = SourcePosition.ofFile("");
     EndpointSpec endpoint = new EndpointSpec.Inet(null, 0);
-    @Nullable Word addressAt;
+    @Nullable ConfigToken addressAt;
     boolean usesClientPort;
     int portOffset;
 
@@ -41,10 +41,10 @@ final class ServerDraft {
     @Nullable String cookie;
     @Nullable String redirectPrefix;
     @Nullable String track;
-    @Nullable Word trackAt;
+    @Nullable ConfigToken trackAt;
     final SendProxyDraft sendProxy;
-    boolean staysOutOfTables;
-    boolean saysNoTls;
+    boolean nonStick;
+    boolean explicitNoTls;
 
     /** Whether checks inherit TLS and the PROXY header from the traffic settings. False for "add server". */
     boolean checkedLikeTraffic = true;
@@ -58,7 +58,7 @@ final class ServerDraft {
     Server.Protocol protocol = Server.Protocol.HTTP_1;
 
     /** The token that selected FastCGI. */
-    @Nullable Word fastCgiAt;
+    @Nullable ConfigToken fastCgiAt;
 
     ConnectDraft connect = new ConnectDraft();
     final NamingDraft naming;
@@ -76,7 +76,7 @@ final class ServerDraft {
         naming = defaults.naming.copy();
         tls = defaults.tls.copy();
         check = defaults.check.copy();
-        saysNoTls = defaults.saysNoTls;
+        explicitNoTls = defaults.explicitNoTls;
         checkedLikeTraffic = defaults.checkedLikeTraffic;
         id = defaults.id;
         weight = defaults.weight;
@@ -95,7 +95,7 @@ final class ServerDraft {
         track = defaults.track;
         trackAt = defaults.trackAt;
         sendProxy = defaults.sendProxy.copy();
-        staysOutOfTables = defaults.staysOutOfTables;
+        nonStick = defaults.nonStick;
         hashKey = defaults.hashKey;
         poolName = defaults.poolName;
         webSocket = defaults.webSocket;
@@ -144,7 +144,7 @@ final class ServerDraft {
                 redirectPrefix,
                 track,
                 tls.enabled ? tls.build(backend.tls()) : null,
-                saysNoTls && !tls.enabled,
+                explicitNoTls && !tls.enabled,
                 check.build(
                         overTls,
                         !tls.enabled && checksMayUseTls ? tls.build(backend.tls()) : null,
@@ -154,7 +154,7 @@ final class ServerDraft {
                 protocol,
                 connect.build(backend.section(), backend.kernel()),
                 naming(),
-                staysOutOfTables,
+                nonStick,
                 hashKey,
                 poolName,
                 webSocket());

@@ -1,9 +1,9 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.Resolvers;
-import io.aplomb.balancer.model.ServerName.First;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.balancer.model.ServerName.InitAddress;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import java.util.ArrayList;
@@ -15,9 +15,9 @@ final class ServerNameParameters {
     private static final List<String> OPTIONS =
             List.of("allow-dup-ip", "prevent-dup-ip", "ignore-weight");
 
-    private final Load load;
+    private final LoadContext load;
 
-    ServerNameParameters(Load load) {
+    ServerNameParameters(LoadContext load) {
         this.load = load;
     }
 
@@ -30,15 +30,15 @@ final class ServerNameParameters {
                                 line.oneOf("family", List.of("ipv4", "ipv6")).equals("ipv4"));
         registry.on("resolve-net", (line, server) -> server.naming.networks = networks(line));
         registry.on("resolve-opts", (line, server) -> options(line, server.naming));
-        registry.on("init-addr", (line, server) -> server.naming.first = first(line));
+        registry.on("init-addr", (line, server) -> server.naming.initAddresses = initAddresses(line));
     }
 
-    private Resolvers resolvers(Line line) throws Refusal {
+    private Resolvers resolvers(Line line) throws InvalidLineException {
         return section(load, line, line.take("the name of a resolvers section"));
     }
 
     /** Returns the resolvers section with this name. */
-    static Resolvers section(Load load, Line line, Word name) throws Refusal {
+    static Resolvers section(LoadContext load, Line line, ConfigToken name) throws InvalidLineException {
         Resolvers section = load.shared().resolvers.get(name.text());
         if (section == null && name.is(ResolversReader.DEFAULT_NAME)) {
             return ResolversReader.ofSystem(load, line);
@@ -49,14 +49,14 @@ final class ServerNameParameters {
         return section;
     }
 
-    private static List<IpNetwork> networks(Line line) throws Refusal {
-        Word word = line.take("networks such as 10.0.0.0/8");
+    private static List<IpNetwork> networks(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("networks such as 10.0.0.0/8");
         List<IpNetwork> networks = new ArrayList<>();
-        for (String text : word.text().split(",")) {
+        for (String text : token.text().split(",")) {
             IpNetwork network = IpNetwork.parse(text);
             if (network == null) {
                 throw line.error(
-                        word,
+                        token,
                         "'%s' is not a network".formatted(text),
                         "expected for example 10.0.0.0/8,192.168.0.0/16");
             }
@@ -65,35 +65,35 @@ final class ServerNameParameters {
         return networks;
     }
 
-    private static void options(Line line, NamingDraft naming) throws Refusal {
-        Word word = line.take("options such as allow-dup-ip");
-        for (String option : word.text().split(",")) {
+    private static void options(Line line, NamingDraft naming) throws InvalidLineException {
+        ConfigToken token = line.take("options such as allow-dup-ip");
+        for (String option : token.text().split(",")) {
             switch (option) {
                 case "allow-dup-ip" -> naming.sharesAddresses = true;
                 case "prevent-dup-ip" -> naming.sharesAddresses = false;
                 case "ignore-weight" -> naming.keepsWeight = true;
-                default -> throw line.unknown(word, "option", OPTIONS);
+                default -> throw line.unknown(token, "option", OPTIONS);
             }
         }
     }
 
-    private static List<First> first(Line line) throws Refusal {
-        Word word = line.take("methods such as libc,none");
-        List<First> methods = new ArrayList<>();
-        for (String method : word.text().split(",")) {
+    private static List<InitAddress> initAddresses(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("methods such as libc,none");
+        List<InitAddress> methods = new ArrayList<>();
+        for (String method : token.text().split(",")) {
             switch (method) {
-                case "last" -> methods.add(new First.Last());
-                case "libc" -> methods.add(new First.OfSystem());
-                case "none" -> methods.add(new First.Later());
+                case "last" -> methods.add(new InitAddress.Last());
+                case "libc" -> methods.add(new InitAddress.Libc());
+                case "none" -> methods.add(new InitAddress.Deferred());
                 default -> {
                     IpAddress address = IpAddress.parse(method);
                     if (address == null) {
                         throw line.error(
-                                word,
+                                token,
                                 "'%s' is not an 'init-addr' method".formatted(method),
                                 "use last, libc, none or an IP address");
                     }
-                    methods.add(new First.Given(address));
+                    methods.add(new InitAddress.Literal(address));
                 }
             }
         }

@@ -5,8 +5,8 @@ import io.aplomb.balancer.haproxy.keyword.OptionScanner;
 import io.aplomb.balancer.haproxy.keyword.Scope;
 import io.aplomb.balancer.model.Server.HashKey;
 import io.aplomb.balancer.model.Server.Protocol;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +18,7 @@ final class ServerParameters {
 
     private final Registry<ServerDraft> registry = new Registry<>();
 
-    ServerParameters(Load load) {
+    ServerParameters(LoadContext load) {
         traffic();
         limits();
         sharing(load);
@@ -34,12 +34,12 @@ final class ServerParameters {
     }
 
     /** Parses parameters up to the end of the line. */
-    void read(Line line, ServerDraft server) throws Refusal {
+    void read(Line line, ServerDraft server) throws InvalidLineException {
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            Handler<ServerDraft> handler = registry.named(OptionScanner.nameOf(word));
+            ConfigToken token = line.take("a parameter");
+            Handler<ServerDraft> handler = registry.named(OptionScanner.nameOf(token));
             if (handler == null) {
-                OtherOptions.skip(line, word, Scope.SERVER, registry.keywords());
+                OtherOptions.skip(line, token, Scope.SERVER, registry.keywords());
                 continue;
             }
             handler.read(line, server);
@@ -63,9 +63,9 @@ final class ServerParameters {
         registry.on(
                 "track",
                 (line, server) -> {
-                    Word word = line.take("SERVER or BACKEND/SERVER");
-                    server.track = word.text();
-                    server.trackAt = word;
+                    ConfigToken token = line.take("SERVER or BACKEND/SERVER");
+                    server.track = token.text();
+                    server.trackAt = token;
                 });
         registry.on("proto", ServerParameters::protocol);
         registry.on(
@@ -77,22 +77,22 @@ final class ServerParameters {
                                     case "h2" -> Protocol.HTTP_2;
                                     default -> null;
                                 });
-        registry.on("non-stick", (line, server) -> server.staysOutOfTables = true);
-        registry.on("stick", (line, server) -> server.staysOutOfTables = false);
+        registry.on("non-stick", (line, server) -> server.nonStick = true);
+        registry.on("stick", (line, server) -> server.nonStick = false);
     }
 
-    private static void protocol(Line line, ServerDraft server) throws Refusal {
-        String word = line.oneOf("protocol", List.of("h1", "h2", "fcgi", "none"));
-        server.fastCgiAt = word.equals("fcgi") ? line.last() : null;
+    private static void protocol(Line line, ServerDraft server) throws InvalidLineException {
+        String token = line.oneOf("protocol", List.of("h1", "h2", "fcgi", "none"));
+        server.fastCgiAt = token.equals("fcgi") ? line.last() : null;
         server.protocol =
-                switch (word) {
+                switch (token) {
                     case "h2" -> Protocol.HTTP_2;
                     case "fcgi" -> Protocol.FAST_CGI;
                     default -> Protocol.HTTP_1;
                 };
     }
 
-    private void sharing(Load load) {
+    private void sharing(LoadContext load) {
         registry.on(
                 "hash-key",
                 (line, server) ->
@@ -130,7 +130,7 @@ final class ServerParameters {
         registry.on("slowstart", (line, server) -> server.slowStartMs = line.timeMs("a time"));
     }
 
-    private static int connections(Line line) throws Refusal {
+    private static int connections(Line line) throws InvalidLineException {
         return line.integer("a number", 0, MAX_CONNECTIONS);
     }
 }

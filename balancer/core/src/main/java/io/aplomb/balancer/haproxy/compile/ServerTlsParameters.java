@@ -6,9 +6,9 @@ import java.util.List;
 /** Handlers for the TLS parameters of a {@code server} line (manual 5.2). */
 final class ServerTlsParameters {
 
-    private final Load load;
+    private final LoadContext load;
 
-    ServerTlsParameters(Load load) {
+    ServerTlsParameters(LoadContext load) {
         this.load = load;
     }
 
@@ -23,7 +23,7 @@ final class ServerTlsParameters {
                 "no-ssl",
                 (line, server) -> {
                     server.tls.enabled = false;
-                    server.saysNoTls = true;
+                    server.explicitNoTls = true;
                 });
         registry.on(
                 "verify",

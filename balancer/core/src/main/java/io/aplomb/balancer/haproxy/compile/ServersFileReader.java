@@ -11,8 +11,8 @@ import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.ServersFile;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,28 +22,28 @@ import java.util.Optional;
 
 /** Reader for {@code servers-file PATH} and the {@code server} lines in that file. */
 final class ServersFileReader {
-    private final Load load;
+    private final LoadContext load;
     private final BackendDirectives servers;
 
-    ServersFileReader(Load load, BackendDirectives servers) {
+    ServersFileReader(LoadContext load, BackendDirectives servers) {
         this.load = load;
         this.servers = servers;
     }
 
     /** A line, normalized to single spaces, and its server. */
-    record Listed(String line, ServerDraft server) {}
+    record ServerLine(String line, ServerDraft server) {}
 
-    void directive(Line line, ProxyDraft proxy) throws Refusal {
-        Word word = line.take("the path of a file of server lines");
+    void directive(Line line, ProxyDraft proxy) throws InvalidLineException {
+        ConfigToken token = line.take("the path of a file of server lines");
         BackendDraft backend = proxy.backend;
         if (backend.serversFile != null) {
-            throw line.error(word, "a backend has one 'servers-file'", "put all lines into one");
+            throw line.error(token, "a backend has one 'servers-file'", "put all lines into one");
         }
-        String path = load.paths().resolved(null, word.text());
-        backend.defaultOfFile = backend.defaultServer.copy();
+        String path = load.paths().resolved(null, token.text());
+        backend.serversFileDefaults = backend.defaultServer.copy();
         Map<String, String> lines = new HashMap<>();
-        for (Listed each :
-                read(path, text(load.paths().bytes(line, word)), backend.defaultOfFile)) {
+        for (ServerLine each :
+                read(path, text(load.paths().bytes(line, token)), backend.serversFileDefaults)) {
             backend.servers.add(each.server());
             lines.put(each.server().name, each.line());
         }
@@ -56,7 +56,7 @@ final class ServersFileReader {
     }
 
     /** Parses the file's text and reports errors to the diagnostics. */
-    List<Listed> read(String path, String text, ServerDraft defaults) {
+    List<ServerLine> read(String path, String text, ServerDraft defaults) {
         Diagnostics diagnostics = load.diagnostics();
         List<ConfigSource> sources =
                 List.of(
@@ -66,27 +66,27 @@ final class ServersFileReader {
         List<Section> sections =
                 KeywordCheck.check(tree, KeywordTable.standard(), diagnostics).sections();
         sections.stream().skip(1).forEach(section -> misplaced(section.keyword()));
-        List<Listed> listed = new ArrayList<>();
+        List<ServerLine> listed = new ArrayList<>();
         for (Statement statement : sections.getFirst().statements()) {
             Line line = new Line(statement, diagnostics);
             try {
                 if (line.takeIf("server")) {
                     listed.add(
-                            new Listed(statement.toString(), servers.readServer(line, defaults)));
+                            new ServerLine(statement.toString(), servers.readServer(line, defaults)));
                 } else {
                     misplaced(statement.keyword());
                 }
-            } catch (Refusal refusal) {
-                Optional.ofNullable(refusal.diagnostic()).ifPresent(diagnostics::add);
+            } catch (InvalidLineException invalid) {
+                Optional.ofNullable(invalid.diagnostic()).ifPresent(diagnostics::add);
             }
         }
         return listed;
     }
 
-    private void misplaced(Word word) {
+    private void misplaced(ConfigToken token) {
         new Findings(load.diagnostics())
                 .error(
-                        word,
+                        token,
                         "a servers-file has 'server' lines only",
                         "write: server NAME ADDRESS:PORT");
     }

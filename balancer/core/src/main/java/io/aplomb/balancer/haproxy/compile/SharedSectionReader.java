@@ -12,12 +12,12 @@ import java.util.TreeMap;
 /** Reader for the sections that proxies refer to by name, such as peers and http-errors (manual 3.5, 3.8). */
 final class SharedSectionReader {
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final PeersReader peers;
     private final Registry<Map<Integer, ErrorReply>> httpErrors = new Registry<>();
 
-    SharedSectionReader(Load load, Directives directives) {
+    SharedSectionReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         this.peers = new PeersReader(load, directives);
@@ -57,6 +57,6 @@ final class SharedSectionReader {
         for (Statement statement : section.statements()) {
             directives.read(section, statement, httpErrors, errors);
         }
-        directives.unique(section, load.shared().httpErrors.put(section.name(), errors) != null);
+        directives.checkUnique(section, load.shared().httpErrors.put(section.name(), errors) != null);
     }
 }

@@ -9,7 +9,7 @@ import io.aplomb.balancer.model.LogRing;
 import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.Resolvers;
 import io.aplomb.balancer.model.UserList;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,10 +33,10 @@ final class SharedSections {
     final Map<String, LogForwardDraft> logForwards = new LinkedHashMap<>();
 
     /** The rings that {@code log} lines refer to, by referring token. */
-    final Map<Word, String> namedRings = new LinkedHashMap<>();
+    final Map<ConfigToken, String> namedRings = new LinkedHashMap<>();
 
     /** The backends that {@code http-request mirror} names. */
-    final List<Word> mirrors = new ArrayList<>();
+    final List<ConfigToken> mirrors = new ArrayList<>();
 
     final Map<String, AcmeAuthority> acme = new LinkedHashMap<>();
 

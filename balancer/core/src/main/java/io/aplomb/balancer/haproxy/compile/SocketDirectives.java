@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.SocketOptions.Splice;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -51,7 +51,7 @@ final class SocketDirectives {
                 "tune.sndbuf." + name, (line, global) -> side.apply(global).sendBytes = size(line));
     }
 
-    private static int size(Line line) throws Refusal {
+    private static int size(Line line) throws InvalidLineException {
         return line.size("a size", MAX_BUFFER_BYTES);
     }
 
@@ -93,7 +93,7 @@ final class SocketDirectives {
                 "option " + smart,
                 (line, proxy) ->
                         side.apply(proxy).smart =
-                                line.modifierWord().equals("default") ? null : !line.isModified());
+                                line.modifierKeyword().equals("default") ? null : !line.isModified());
         registry.onInvertible(
                 "option " + probes,
                 (line, proxy) -> side.apply(proxy).keepAlive = !line.isModified());
@@ -109,7 +109,7 @@ final class SocketDirectives {
                 (line, proxy) -> side.apply(proxy).probeIntervalS = probeTimeS(line));
     }
 
-    private static int probeTimeS(Line line) throws Refusal {
+    private static int probeTimeS(Line line) throws InvalidLineException {
         long timeS = Math.ceilDiv(line.timeInSecondsMs("a time"), MS_PER_S);
         if (timeS > MAX_PROBE_TIME_S) {
             line.warning(line.last(), "Linux waits %d s at most".formatted(MAX_PROBE_TIME_S));
@@ -133,7 +133,7 @@ final class SocketDirectives {
                                         text -> (int) SizeValue.parseInteger(text, 1, MAX_MAGIC)));
     }
 
-    static void registerServer(Registry<ServerDraft> registry, Load load) {
+    static void registerServer(Registry<ServerDraft> registry, LoadContext load) {
         registry.on(
                 "source", (line, server) -> server.connect.source = SourceAddress.read(line, load));
         registry.on("tcp-ut", (line, server) -> server.connect.userTimeoutMs = userTimeoutMs(line));
@@ -144,7 +144,7 @@ final class SocketDirectives {
         registry.on("check-via-socks4", (line, server) -> server.connect.checkViaSocks4 = true);
     }
 
-    private static int shards(Line line, GlobalDraft global) throws Refusal {
+    private static int shards(Line line, GlobalDraft global) throws InvalidLineException {
         if (line.takeIf("by-group")) {
             return global.kernel.groups.count();
         }
@@ -153,18 +153,18 @@ final class SocketDirectives {
                 : line.integer("a number, or by-thread", 1, Integer.MAX_VALUE);
     }
 
-    private static int userTimeoutMs(Line line) throws Refusal {
+    private static int userTimeoutMs(Line line) throws InvalidLineException {
         return Math.clamp(line.timeMs("a time"), 0, Integer.MAX_VALUE);
     }
 
-    private static EndpointSpec.Inet socksProxy(Line line) throws Refusal {
-        Word word = line.take("an address and a port");
-        if (Addresses.peer(line, word) instanceof EndpointSpec.Inet address) {
+    private static EndpointSpec.Inet socksProxy(Line line) throws InvalidLineException {
+        ConfigToken token = line.take("an address and a port");
+        if (Addresses.peer(line, token) instanceof EndpointSpec.Inet address) {
             return address;
         }
         throw line.error(
-                word,
-                "'%s' is not an IP address".formatted(word.text()),
+                token,
+                "'%s' is not an IP address".formatted(token.text()),
                 "write the SOCKS proxy as in 192.0.2.1:1080");
     }
 }

@@ -6,8 +6,8 @@ import io.aplomb.balancer.haproxy.value.AddressParser;
 import io.aplomb.balancer.model.ConnectOptions.Foreign;
 import io.aplomb.balancer.model.ConnectOptions.Source;
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Set;
 
@@ -19,11 +19,11 @@ final class SourceAddress {
 
     private SourceAddress() {}
 
-    static Source read(Line line, Load load) throws Refusal {
-        Word word = line.take("an address");
-        Address address = Addresses.parse(line, word, RANGE);
+    static Source read(Line line, LoadContext load) throws InvalidLineException {
+        ConfigToken token = line.take("an address");
+        Address address = Addresses.parse(line, token, RANGE);
         if (!(address.endpoint() instanceof EndpointSpec.Inet first)) {
-            throw line.error(word, "connections cannot come from '%s'".formatted(word.text()));
+            throw line.error(token, "connections cannot come from '%s'".formatted(token.text()));
         }
         Foreign foreign = null;
         String device = null;
@@ -37,20 +37,20 @@ final class SourceAddress {
         return new Source(first, address.lastPort(), device, foreign);
     }
 
-    private static Foreign foreign(Line line, Load load) throws Refusal {
-        Word word = line.take("an address, client, clientip or hdr_ip(NAME)");
-        if (word.is("client") || word.is("clientip")) {
-            return new Foreign.Client(word.is("client"));
+    private static Foreign foreign(Line line, LoadContext load) throws InvalidLineException {
+        ConfigToken token = line.take("an address, client, clientip or hdr_ip(NAME)");
+        if (token.is("client") || token.is("clientip")) {
+            return new Foreign.Client(token.is("client"));
         }
-        if (word.text().startsWith("hdr_ip(")) {
+        if (token.text().startsWith("hdr_ip(")) {
             return new Foreign.Header(
                     load.expressions()
-                            .expression(word, "req." + word.text(), UsePoint.SERVER_CHOICE));
+                            .expression(token, "req." + token.text(), UsePoint.SERVER_CHOICE));
         }
-        if (Addresses.plain(line, word) instanceof EndpointSpec.Inet address) {
+        if (Addresses.plain(line, token) instanceof EndpointSpec.Inet address) {
             return new Foreign.Fixed(address);
         }
         throw line.unknown(
-                word, "source", List.of("client", "clientip", "hdr_ip(NAME)", "ADDRESS"));
+                token, "source", List.of("client", "clientip", "hdr_ip(NAME)", "ADDRESS"));
     }
 }

@@ -18,7 +18,7 @@ final class SslHello {
 
     private SslHello() {}
 
-    static Bytes octets() {
+    static Bytes bytes() {
         // The cipher suites of RFC 6101 A.6 and the AES suites of RFC 3268.
         int[] suites =
                 IntStream.concat(

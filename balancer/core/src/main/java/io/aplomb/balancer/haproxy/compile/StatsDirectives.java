@@ -2,19 +2,19 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.StatsPage;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 
 /** Handlers for the {@code stats ...} lines of a proxy (manual 4.2 "stats"). */
 final class StatsDirectives {
 
     private static final int MAX_CREDENTIALS = 1_000;
 
-    private final Load load;
+    private final LoadContext load;
 
-    StatsDirectives(Load load) {
+    StatsDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -42,14 +42,14 @@ final class StatsDirectives {
                 (line, stats) ->
                         stats.showDescription =
                                 line.hasNext()
-                                        ? Octets.decodeUtf8(line.restText("a text"))
+                                        ? ByteStrings.decodeUtf8(line.restText("a text"))
                                         : description());
         registry.on("stats admin", this::admin);
     }
 
-    private void turnsOn(Registry<ProxyDraft> registry, String word, Handler<StatsDraft> handler) {
+    private void turnsOn(Registry<ProxyDraft> registry, String token, Handler<StatsDraft> handler) {
         registry.on(
-                "stats " + word,
+                "stats " + token,
                 (line, proxy) -> {
                     handler.read(line, proxy.ownStats());
                     line.ignoreRest();
@@ -57,7 +57,7 @@ final class StatsDirectives {
                 });
     }
 
-    private void admin(Line line, ProxyDraft proxy) throws Refusal {
+    private void admin(Line line, ProxyDraft proxy) throws InvalidLineException {
         Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
@@ -67,21 +67,21 @@ final class StatsDirectives {
         proxy.ownStats().turnOn(line.keyword());
     }
 
-    private static void auth(Line line, StatsDraft stats) throws Refusal {
-        Word word = line.take("USER:PASSWORD");
+    private static void auth(Line line, StatsDraft stats) throws InvalidLineException {
+        ConfigToken token = line.take("USER:PASSWORD");
         // Stricter than HAProxy: a truncated password, or the ":" left by two unset variables,
         // protects nothing.
         line.end();
-        int colon = word.text().indexOf(':');
+        int colon = token.text().indexOf(':');
         if (colon <= 0 || stats.users.size() >= MAX_CREDENTIALS) {
-            throw line.error(word, "expected USER:PASSWORD");
+            throw line.error(token, "expected USER:PASSWORD");
         }
-        String user = word.text().substring(0, colon);
-        String password = word.text().substring(colon + 1);
+        String user = token.text().substring(0, colon);
+        String password = token.text().substring(colon + 1);
         stats.users.add(new StatsPage.Credentials(user, password));
         if (password.equalsIgnoreCase(user) || password.length() < 4) {
             line.warning(
-                    word,
+                    token,
                     "the password of '%s' is easy to guess".formatted(user),
                     "choose a long random password");
         }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.StatsPage;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class StatsDraft {
 
     /** The token that enabled the page; null while it is disabled. */
-    @Nullable Word enabledAt;
+    @Nullable ConfigToken enabledAt;
 
     /** The last {@code stats admin} line. */
-    @Nullable Word adminAt;
+    @Nullable ConfigToken adminAt;
 
     /** Whether the defaults that these lines replace, directly or indirectly, had users or access rules. */
     boolean replacesProtected;
@@ -34,7 +34,7 @@ final class StatsDraft {
     final List<Rule<HttpAction>> access = new ArrayList<>();
 
     /** Enables the page and records the first line that did so, for diagnostics. */
-    void turnOn(Word at) {
+    void turnOn(ConfigToken at) {
         if (enabledAt == null) {
             enabledAt = at;
         }

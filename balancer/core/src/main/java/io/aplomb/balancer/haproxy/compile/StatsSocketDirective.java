@@ -3,17 +3,17 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.StatsSocket;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Handler for {@code stats socket ADDRESS ...} in the {@code global} section (manual 3.1). */
 final class StatsSocketDirective {
 
     private final BindParameters binds;
-    private final Load load;
+    private final LoadContext load;
 
-    StatsSocketDirective(Load load) {
+    StatsSocketDirective(LoadContext load) {
         this.load = load;
         this.binds = new BindParameters(load);
     }
@@ -26,8 +26,8 @@ final class StatsSocketDirective {
                         global.statsMaxConn = line.integer("a number", 1, Integer.MAX_VALUE));
     }
 
-    private void socket(Line line, GlobalDraft global) throws Refusal {
-        Word address = line.take("a socket path or address");
+    private void socket(Line line, GlobalDraft global) throws InvalidLineException {
+        ConfigToken address = line.take("a socket path or address");
         List<EndpointSpec> endpoints = Addresses.listening(line, address, global.unixBindPrefix);
         BindDraft bind = new BindDraft(address, endpoints, load.global());
         binds.parameters(line, bind);

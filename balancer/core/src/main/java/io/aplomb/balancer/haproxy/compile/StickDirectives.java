@@ -7,8 +7,8 @@ import io.aplomb.balancer.expr.facts.TableDataType;
 import io.aplomb.balancer.haproxy.value.TimeValue;
 import io.aplomb.balancer.model.StickRule;
 import io.aplomb.balancer.model.StickTableSpec;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,9 +22,9 @@ final class StickDirectives {
     private static final int MAX_KEY_LENGTH = 65_535;
     private static final int MAX_ELEMENTS = 100;
 
-    private final Load load;
+    private final LoadContext load;
 
-    StickDirectives(Load load) {
+    StickDirectives(LoadContext load) {
         this.load = load;
     }
 
@@ -43,13 +43,13 @@ final class StickDirectives {
                 (line, proxy) -> stick(line, proxy, StickRule.Kind.STORE_RESPONSE));
     }
 
-    private void stick(Line line, ProxyDraft proxy, StickRule.Kind... kinds) throws Refusal {
+    private void stick(Line line, ProxyDraft proxy, StickRule.Kind... kinds) throws InvalidLineException {
         UsePoint point =
                 kinds[0] == StickRule.Kind.STORE_RESPONSE ? UsePoint.RESPONSE : UsePoint.REQUEST;
         SampleExpression key = load.expressions().expression(line, point);
         String table = proxy.name();
         if (line.takeIf("table")) {
-            Word name = line.take("the name of a table");
+            ConfigToken name = line.take("the name of a table");
             load.expressions().usesTable(name);
             table = name.text();
         } else {
@@ -61,7 +61,7 @@ final class StickDirectives {
         }
     }
 
-    private void table(Line line, ProxyDraft proxy) throws Refusal {
+    private void table(Line line, ProxyDraft proxy) throws InvalidLineException {
         if (proxy.stickTable != null) {
             throw line.error(
                     line.keyword(),
@@ -70,7 +70,7 @@ final class StickDirectives {
         }
         Spec spec = new Spec();
         spec.read(line, this);
-        Word peers = spec.peers;
+        ConfigToken peers = spec.peers;
         if (peers != null && !load.shared().peers.containsKey(peers.text())) {
             throw line.unknown(peers, "peers section", load.shared().peers.keySet());
         }
@@ -85,7 +85,7 @@ final class StickDirectives {
     }
 
     /** Parses {@code table NAME type ...} in a {@code peers} section. */
-    StickTableSpec peersTable(Line line, String name, String section) throws Refusal {
+    StickTableSpec peersTable(Line line, String name, String section) throws InvalidLineException {
         Spec spec = new Spec();
         spec.read(line, this);
         return spec.build(line, name, section);
@@ -98,13 +98,13 @@ final class StickDirectives {
         private long expireMs;
         private boolean noPurge;
         private boolean serversByAddress;
-        private @Nullable Word peers;
+        private @Nullable ConfigToken peers;
         private final List<StickTableSpec.Store> stores = new ArrayList<>();
 
-        void read(Line line, StickDirectives owner) throws Refusal {
+        void read(Line line, StickDirectives owner) throws InvalidLineException {
             while (line.hasNext()) {
-                Word word = line.take("a parameter");
-                switch (word.text()) {
+                ConfigToken token = line.take("a parameter");
+                switch (token.text()) {
                     case "type" -> type(line);
                     case "size" -> size = line.size("a number of entries", Integer.MAX_VALUE);
                     case "expire" -> expireMs = line.timeMs("a time");
@@ -117,11 +117,11 @@ final class StickDirectives {
                                             .equals("addr");
                     case "write-to" -> {
                         line.take("a table");
-                        line.notice(word, "'write-to' has no effect");
+                        line.notice(token, "'write-to' has no effect");
                     }
                     default ->
                             throw line.unknown(
-                                    word,
+                                    token,
                                     "stick-table parameter",
                                     List.of(
                                             "type", "size", "expire", "nopurge", "peers", "store",
@@ -130,7 +130,7 @@ final class StickDirectives {
             }
         }
 
-        private void type(Line line) throws Refusal {
+        private void type(Line line) throws InvalidLineException {
             String name =
                     line.oneOf("key type", List.of("ip", "ipv6", "integer", "string", "binary"));
             StickTableSpec.KeyType chosen =
@@ -152,7 +152,7 @@ final class StickDirectives {
             return type == StickTableSpec.KeyType.STRING ? DEFAULT_LENGTH - 1 : DEFAULT_LENGTH;
         }
 
-        StickTableSpec build(Line line, String name, @Nullable String sharedBy) throws Refusal {
+        StickTableSpec build(Line line, String name, @Nullable String sharedBy) throws InvalidLineException {
             StickTableSpec.KeyType chosen = type;
             if (chosen == null) {
                 throw line.error(
@@ -176,31 +176,31 @@ final class StickDirectives {
     }
 
     /** Parses a list such as {@code store gpc0,http_req_rate(10s),gpc(5)}. */
-    private void stores(Line line, List<StickTableSpec.Store> stores) throws Refusal {
-        Word word = line.take("what to store");
-        for (String item : splitOutsideParentheses(word.text())) {
+    private void stores(Line line, List<StickTableSpec.Store> stores) throws InvalidLineException {
+        ConfigToken token = line.take("what to store");
+        for (String item : splitOutsideParentheses(token.text())) {
             int open = item.indexOf('(');
             String name = open < 0 ? item : item.substring(0, open);
             // Older versions call it server_name.
             TableDataType type = TableDataType.of(name.equals("server_name") ? "server_key" : name);
             if (type == null || (open >= 0 && !item.endsWith(")"))) {
                 throw line.unknown(
-                        word,
+                        token,
                         "data type",
                         Arrays.stream(TableDataType.values()).map(TableDataType::keyword).toList());
             }
             String arguments = open < 0 ? "" : item.substring(open + 1, item.length() - 1);
-            stores.add(store(line, word, type, arguments));
+            stores.add(store(line, token, type, arguments));
         }
     }
 
     private static StickTableSpec.Store store(
-            Line line, Word word, TableDataType type, String arguments) throws Refusal {
+            Line line, ConfigToken token, TableDataType type, String arguments) throws InvalidLineException {
         String[] parts = arguments.isEmpty() ? new String[0] : arguments.split(",", -1);
         int expected = (type.isArray() ? 1 : 0) + (type.isRate() ? 1 : 0);
         if (parts.length != expected) {
             throw line.error(
-                    word,
+                    token,
                     "'%s' takes %d arguments".formatted(type.keyword(), expected),
                     type.isRate()
                             ? "write the period: %s(10s)".formatted(type.keyword())
@@ -208,13 +208,13 @@ final class StickDirectives {
         }
         int elements = 1;
         if (type.isArray()) {
-            elements = Numbers.integer(parts[0], 1, MAX_ELEMENTS);
-            if (elements == Numbers.NONE) {
-                throw line.error(word, "'%s' is not a number up to 100".formatted(parts[0]));
+            elements = BoundedIntegers.integer(parts[0], 1, MAX_ELEMENTS);
+            if (elements == BoundedIntegers.NONE) {
+                throw line.error(token, "'%s' is not a number up to 100".formatted(parts[0]));
             }
         }
         long periodMs =
-                type.isRate() ? line.value(word, _ -> TimeValue.parseMs(parts[expected - 1])) : 0;
+                type.isRate() ? line.value(token, _ -> TimeValue.parseMs(parts[expected - 1])) : 0;
         return new StickTableSpec.Store(type.keyword(), periodMs, elements);
     }
 

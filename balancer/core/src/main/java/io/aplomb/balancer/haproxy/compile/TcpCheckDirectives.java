@@ -2,18 +2,18 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.HealthCheck;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Handlers for {@code tcp-check ...} and {@code option tcp-check} (manual 4.2). */
 final class TcpCheckDirectives {
 
-    private final Load load;
+    private final LoadContext load;
     private final CheckRules rules;
 
-    TcpCheckDirectives(Load load) {
+    TcpCheckDirectives(LoadContext load) {
         this.load = load;
         this.rules = new CheckRules(load);
     }
@@ -31,13 +31,13 @@ final class TcpCheckDirectives {
         registry.on(
                 "tcp-check send",
                 (line, proxy) -> {
-                    Word data = line.take("a text");
-                    add(proxy, new CheckStep.Send(comment(line), CheckRules.octets(data.text())));
+                    ConfigToken data = line.take("a text");
+                    add(proxy, new CheckStep.Send(comment(line), CheckRules.bytes(data.text())));
                 });
         registry.on(
                 "tcp-check send-binary",
                 (line, proxy) -> {
-                    Word data = line.take("hexadecimal digits");
+                    ConfigToken data = line.take("hexadecimal digits");
                     add(
                             proxy,
                             new CheckStep.Send(comment(line), CheckRules.hexadecimal(line, data)));
@@ -68,12 +68,12 @@ final class TcpCheckDirectives {
         proxy.backend.check.ownTcpSteps().add(step);
     }
 
-    private void sendFormat(Line line, ProxyDraft proxy, boolean binary) throws Refusal {
+    private void sendFormat(Line line, ProxyDraft proxy, boolean binary) throws InvalidLineException {
         var format = rules.format(line);
         add(proxy, new CheckStep.SendFormat(comment(line), format, binary));
     }
 
-    private static @Nullable String comment(Line line) throws Refusal {
+    private static @Nullable String comment(Line line) throws InvalidLineException {
         if (!line.hasNext()) {
             return null;
         }

@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.UsePoint;
 import io.aplomb.balancer.expr.acl.Condition;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.TcpAction;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -14,14 +14,14 @@ final class TcpRuleDirectives {
 
     private static final int MAX_CAPTURE_CHARS = 65_535;
 
-    private final Load load;
+    private final LoadContext load;
     private final CounterActions counters;
     private final ActionTable<TcpAction> connection = new ActionTable<>("tcp-request connection");
     private final ActionTable<TcpAction> session = new ActionTable<>("tcp-request session");
     private final ActionTable<TcpAction> content = new ActionTable<>("tcp-request content");
     private final ActionTable<TcpAction> response = new ActionTable<>("tcp-response content");
 
-    TcpRuleDirectives(Load load) {
+    TcpRuleDirectives(LoadContext load) {
         this.load = load;
         this.counters = new CounterActions(load);
         var actions = new TcpStreamActions(load);
@@ -54,7 +54,7 @@ final class TcpRuleDirectives {
                     line.oneOf("layer", List.of("layer4"));
                     return new TcpAction.ExpectNetScaler();
                 });
-        new WaitingActions(load).tcp(content);
+        new RequestFlowActions(load).tcp(content);
         content.on("switch-mode", TcpRuleDirectives::switchMode);
         content.on("capture", this::capture);
         response.on("close", (line, site) -> new TcpAction.Close());
@@ -140,7 +140,7 @@ final class TcpRuleDirectives {
             ActionTable<TcpAction> table,
             UsePoint point,
             List<Rule<TcpAction>> rules)
-            throws Refusal {
+            throws InvalidLineException {
         TcpAction action = table.read(line, proxy, point);
         Condition condition = load.expressions().optionalCondition(line, proxy, point);
         rules.add(new Rule<>(action, condition, line.position()));
@@ -191,7 +191,7 @@ final class TcpRuleDirectives {
     private void tracking(ActionTable<TcpAction> table) {
         table.onNumbered(
                 "track-sc",
-                CounterActions.USUAL_COUNTERS,
+                CounterActions.DEFAULT_COUNTERS,
                 (line, site) -> {
                     int counter = counters.counter(line, site);
                     CounterActions.Tracked tracked = counters.tracked(line, site);
@@ -215,14 +215,14 @@ final class TcpRuleDirectives {
                 });
     }
 
-    private TcpAction capture(Line line, RuleSite site) throws Refusal {
+    private TcpAction capture(Line line, RuleSite site) throws InvalidLineException {
         var value = load.expressions().expression(line, site.point());
         line.oneOf("word", List.of("len"));
         int length = line.integer("a length", 1, MAX_CAPTURE_CHARS);
         return new TcpAction.Capture(value, site.proxy().frontend.declareCapture(length));
     }
 
-    private static TcpAction switchMode(Line line, RuleSite site) throws Refusal {
+    private static TcpAction switchMode(Line line, RuleSite site) throws InvalidLineException {
         if (!site.proxy().hasFrontend() && !site.proxy().isDefaults()) {
             throw line.error(line.last(), "'switch-mode' needs a frontend", "write: mode http");
         }

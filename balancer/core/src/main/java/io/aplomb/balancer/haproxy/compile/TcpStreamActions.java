@@ -7,10 +7,10 @@ import java.util.List;
 /** Parsers for the {@code tcp-request} and {@code tcp-response} actions on counters, packets, logs and queues. */
 final class TcpStreamActions {
 
-    private final Load load;
+    private final LoadContext load;
     private final CounterActions counters;
 
-    TcpStreamActions(Load load) {
+    TcpStreamActions(LoadContext load) {
         this.load = load;
         this.counters = new CounterActions(load);
     }
@@ -25,16 +25,16 @@ final class TcpStreamActions {
         table.on(
                 "sc-set-gpt",
                 (line, site) -> new TcpAction.ChangeCounter(counters.change(line, site, true)));
-        for (String word : List.of("set-tos", "set-fc-tos")) {
-            mark(table, word, PacketMark.Kind.TRAFFIC_CLASS);
+        for (String token : List.of("set-tos", "set-fc-tos")) {
+            mark(table, token, PacketMark.Kind.TRAFFIC_CLASS);
         }
-        for (String word : List.of("set-mark", "set-fc-mark")) {
-            mark(table, word, PacketMark.Kind.FIREWALL_MARK);
+        for (String token : List.of("set-mark", "set-fc-mark")) {
+            mark(table, token, PacketMark.Kind.FIREWALL_MARK);
         }
     }
 
-    private void mark(ActionTable<TcpAction> table, String word, PacketMark.Kind kind) {
-        table.on(word, (line, site) -> new TcpAction.MarkPackets(counters.mark(line, site, kind)));
+    private void mark(ActionTable<TcpAction> table, String token, PacketMark.Kind kind) {
+        table.on(token, (line, site) -> new TcpAction.MarkPackets(counters.mark(line, site, kind)));
     }
 
     static void logLevel(ActionTable<TcpAction> table) {

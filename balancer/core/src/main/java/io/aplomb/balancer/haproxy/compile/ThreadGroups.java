@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.haproxy.syntax.Statement;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class ThreadGroups {
         registry.on("thread-group", (line, global) -> global.kernel.groups.assign(line));
     }
 
-    private void divide(Line line, int threads) throws Refusal {
+    private void divide(Line line, int threads) throws InvalidLineException {
         count =
                 line.integer(
                         "a number of groups",
@@ -39,7 +39,7 @@ final class ThreadGroups {
                         threads == 0 ? MAX_GROUPS : Math.min(threads, MAX_GROUPS));
     }
 
-    private void assign(Line line) throws Refusal {
+    private void assign(Line line) throws InvalidLineException {
         int group = line.integer("the number of a group", 1, count);
         assigned.remove(group);
         Set<Integer> members = new TreeSet<>();

@@ -8,7 +8,7 @@ final class TimeoutDirectives {
     static void register(Registry<ProxyDraft> registry) {
         for (TimeoutKind kind : TimeoutKind.values()) {
             registry.on(
-                    "timeout " + kind.word(),
+                    "timeout " + kind.keyword(),
                     (line, proxy) -> {
                         proxy.timeouts.set(kind, line.timeMs("a time such as 10s"));
                         line.end();

@@ -14,13 +14,13 @@ enum TimeoutKind {
     SERVER_FIN("server-fin"),
     TARPIT("tarpit");
 
-    private final String word;
+    private final String keyword;
 
-    TimeoutKind(String word) {
-        this.word = word;
+    TimeoutKind(String keyword) {
+        this.keyword = keyword;
     }
 
-    String word() {
-        return word;
+    String keyword() {
+        return keyword;
     }
 }

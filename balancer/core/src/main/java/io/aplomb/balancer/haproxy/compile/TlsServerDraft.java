@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.GlobalSettings.TlsDefaults;
 import io.aplomb.balancer.model.TlsServer;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ final class TlsServerDraft {
     boolean enabled;
 
     /** The token that enabled TLS. */
-    @Nullable Word at;
+    @Nullable ConfigToken at;
 
     final List<TlsServer.Source> sources = new ArrayList<>();
     TlsServer.Verify verify = TlsServer.Verify.NONE;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ final class TlsVersions {
 
     private TlsVersions() {}
 
-    static String read(Line line) throws Refusal {
+    static String read(Line line) throws InvalidLineException {
         boolean lowerBound = line.last().is("ssl-min-ver");
         String name = line.oneOf("TLS version", NAMES);
         // As a lower bound, SSLv3 requires nothing unsupported.
@@ -34,12 +34,12 @@ final class TlsVersions {
 
     /** Returns the minimum version after a {@code no-...} option, which never lowers it. @param minimum the current minimum, or null for the default */
     static String above(String excluded, @Nullable String minimum) {
-        int least = NAMES.indexOf(minimum == null ? "TLSv1.2" : minimum);
-        return NAMES.get(Math.clamp(NAMES.indexOf(excluded) + 1L, least, NAMES.size() - 1));
+        int min = NAMES.indexOf(minimum == null ? "TLSv1.2" : minimum);
+        return NAMES.get(Math.clamp(NAMES.indexOf(excluded) + 1L, min, NAMES.size() - 1));
     }
 
     /** Parses the comma-separated protocol list of {@code alpn}. */
-    static List<String> protocols(Line line) throws Refusal {
+    static List<String> protocols(Line line) throws InvalidLineException {
         return List.of(line.text("protocols such as http/1.1").split(","));
     }
 }

@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.acl.ConditionParser;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Parsers for {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */
@@ -19,14 +19,14 @@ final class TransferActions {
 
     private TransferActions() {}
 
-    static void register(ActionTable<HttpAction> request, Load load) {
+    static void register(ActionTable<HttpAction> request, LoadContext load) {
         request.on("mirror", (line, _) -> mirror(line, load));
         request.on("set-max-body", (line, _) -> maxBody(line));
         request.on("set-min-rate", (line, _) -> minRate(line));
     }
 
-    private static HttpAction mirror(Line line, Load load) throws Refusal {
-        Word backend = line.take("the name of a backend");
+    private static HttpAction mirror(Line line, LoadContext load) throws InvalidLineException {
+        ConfigToken backend = line.take("the name of a backend");
         boolean withBody = true;
         int copies = DEFAULT_COPIES;
         int bodyBytes = DEFAULT_COPIED_BODY_BYTES;
@@ -42,12 +42,12 @@ final class TransferActions {
         return new HttpAction.Mirror(backend.text(), copies, bodyBytes, withBody);
     }
 
-    private static HttpAction maxBody(Line line) throws Refusal {
+    private static HttpAction maxBody(Line line) throws InvalidLineException {
         return new HttpAction.SetMaxBody(
                 line.value(line.take("a size such as 10m"), SizeValue::parse));
     }
 
-    private static HttpAction minRate(Line line) throws Refusal {
+    private static HttpAction minRate(Line line) throws InvalidLineException {
         int rate = line.size("bytes per second such as 1k", Integer.MAX_VALUE);
         long graceMs =
                 line.takeIf("grace") ? ResilienceDirectives.positiveTimeMs(line) : DEFAULT_GRACE_MS;

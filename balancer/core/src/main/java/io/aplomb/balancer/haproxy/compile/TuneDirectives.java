@@ -85,9 +85,9 @@ final class TuneDirectives {
     }
 
     private static void scope(
-            Registry<GlobalDraft> registry, String word, VariableScope... scopes) {
+            Registry<GlobalDraft> registry, String token, VariableScope... scopes) {
         registry.on(
-                "tune.vars." + word + "-max-size",
+                "tune.vars." + token + "-max-size",
                 (line, global) -> {
                     int bytes = line.size("a size", Integer.MAX_VALUE);
                     for (VariableScope scope : scopes) {
@@ -96,7 +96,7 @@ final class TuneDirectives {
                 });
     }
 
-    static void registerPatterns(Registry<GlobalDraft> registry, Load load) {
+    static void registerPatterns(Registry<GlobalDraft> registry, LoadContext load) {
         registry.on(
                 "tune.pattern.cache-size",
                 (line, _) ->

@@ -3,8 +3,8 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.UserList;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +14,11 @@ import java.util.TreeSet;
 /** Reader for {@code userlist} sections (manual 3.4). */
 final class UserListReader {
 
-    private final Load load;
+    private final LoadContext load;
     private final Directives directives;
     private final Registry<Draft> registry = new Registry<>();
 
-    UserListReader(Load load, Directives directives) {
+    UserListReader(LoadContext load, Directives directives) {
         this.load = load;
         this.directives = directives;
         registry.on("user", UserListReader::user);
@@ -39,20 +39,20 @@ final class UserListReader {
             users.put(user.name, complete(user, draft));
         }
         UserList list = new UserList(section.name(), users);
-        directives.unique(section, load.shared().userLists.put(section.name(), list) != null);
+        directives.checkUnique(section, load.shared().userLists.put(section.name(), list) != null);
     }
 
     private UserList.User complete(DraftUser user, Draft draft) {
         Set<String> groups = new TreeSet<>();
-        for (Word word : user.groups) {
-            for (String group : word.text().split(",")) {
+        for (ConfigToken token : user.groups) {
+            for (String group : token.text().split(",")) {
                 if (draft.groups.contains(group)) {
                     groups.add(group);
                 } else {
                     load.diagnostics()
                             .error(
-                                    word.position(),
-                                    word.width(),
+                                    token.position(),
+                                    token.width(),
                                     "no group '%s' in this userlist".formatted(group));
                 }
             }
@@ -66,12 +66,12 @@ final class UserListReader {
         return new UserList.User(user.name, user.password, user.clear, groups);
     }
 
-    private static void user(Line line, Draft draft) throws Refusal {
-        Word name = line.take("a user name");
+    private static void user(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken name = line.take("a user name");
         DraftUser user = new DraftUser(name.text());
         while (line.hasNext()) {
-            Word word = line.take("a parameter");
-            switch (word.text()) {
+            ConfigToken token = line.take("a parameter");
+            switch (token.text()) {
                 case "password" -> user.password = line.text("a hashed password");
                 case "insecure-password" -> {
                     user.password = line.text("a password");
@@ -80,7 +80,7 @@ final class UserListReader {
                 case "groups" -> user.groups = List.of(line.take("groups"));
                 default ->
                         throw line.unknown(
-                                word,
+                                token,
                                 "parameter",
                                 List.of("password", "insecure-password", "groups"));
             }
@@ -91,8 +91,8 @@ final class UserListReader {
         }
     }
 
-    private static void group(Line line, Draft draft) throws Refusal {
-        Word name = line.take("a group name");
+    private static void group(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken name = line.take("a group name");
         if (!draft.groups.add(name.text())) {
             line.warning(
                     name,
@@ -117,7 +117,7 @@ final class UserListReader {
         private boolean clear;
 
         /** The line's last {@code groups} argument, if any. */
-        private List<Word> groups = List.of();
+        private List<ConfigToken> groups = List.of();
 
         DraftUser(String name) {
             this.name = name;

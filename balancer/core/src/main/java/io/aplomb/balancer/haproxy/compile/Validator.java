@@ -5,10 +5,10 @@ import java.util.List;
 /** Validation that requires all sections to have been parsed. */
 final class Validator {
 
-    private final Load load;
+    private final LoadContext load;
     private final List<ProxyDraft> proxies;
 
-    Validator(Load load, List<ProxyDraft> proxies) {
+    Validator(LoadContext load, List<ProxyDraft> proxies) {
         this.load = load;
         this.proxies = proxies;
     }
@@ -31,7 +31,7 @@ final class Validator {
             new ProxyCheck(proxy, findings).check();
             proxy.mail.check(proxy, load.shared().mailers.keySet(), findings);
             if (proxy.hasBackend()) {
-                new ServerCheckup(load, proxies, proxy, findings).check();
+                new ServerValidator(load, proxies, proxy, findings).check();
                 FastCgiCheck.check(proxy, load.shared().fastCgiApps, findings);
                 ProgramCheckDirectives.check(proxy, load.global(), findings);
             }

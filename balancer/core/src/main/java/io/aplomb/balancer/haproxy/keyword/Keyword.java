@@ -22,7 +22,7 @@ public record Keyword(
     }
 
     /** Returns the number of tokens in the keyword. */
-    public int wordCount() {
+    public int tokenCount() {
         return name.length() - name.replace(" ", "").length() + 1;
     }
 

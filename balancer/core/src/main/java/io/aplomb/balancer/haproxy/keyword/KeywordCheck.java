@@ -8,7 +8,7 @@ import io.aplomb.balancer.haproxy.value.Placeholders;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -94,17 +94,17 @@ public final class KeywordCheck {
         return new Section(
                 section.kind(),
                 section.keyword(),
-                section.nameWord(),
-                section.fromWord(),
-                section.extraWords(),
+                section.nameToken(),
+                section.fromToken(),
+                section.extraTokens(),
                 effective);
     }
 
     private void openingLine(Section section) {
-        if (section.extraWords().isEmpty()) {
+        if (section.extraTokens().isEmpty()) {
             return;
         }
-        Word first = section.extraWords().getFirst();
+        ConfigToken first = section.extraTokens().getFirst();
         if (!section.kind().hasFrontend()) {
             diagnostics.error(
                     first.position(),
@@ -120,8 +120,8 @@ public final class KeywordCheck {
                 first.width(),
                 "an address on the '" + section.kind().keyword() + "' line is obsolete",
                 "use: bind "
-                        + section.extraWords().stream()
-                                .map(Word::text)
+                        + section.extraTokens().stream()
+                                .map(ConfigToken::text)
                                 .collect(Collectors.joining(" ")));
     }
 
@@ -129,20 +129,20 @@ public final class KeywordCheck {
         if (!WITH_ADDRESSES.contains(statement.keyword().text())) {
             return;
         }
-        for (Word word : statement.words()) {
-            if (Placeholders.isPlaceholder(word.text())) {
-                placeholder(word);
+        for (ConfigToken token : statement.tokens()) {
+            if (Placeholders.isPlaceholder(token.text())) {
+                placeholder(token);
             }
         }
     }
 
-    private void placeholder(Word word) {
-        diagnostics.error(word.position(), word.width(), Placeholders.message(word.text()));
+    private void placeholder(ConfigToken token) {
+        diagnostics.error(token.position(), token.width(), Placeholders.message(token.text()));
     }
 
     private boolean isEffective(Section section, Statement statement) {
         Scope scope = Scope.of(section.kind());
-        Word first = statement.keyword();
+        ConfigToken first = statement.keyword();
         if (statement.modifier() != Statement.Modifier.NONE && !NEGATABLE.contains(first.text())) {
             diagnostics.error(
                     first.position(),
@@ -155,22 +155,22 @@ public final class KeywordCheck {
                     "it is for options, log, busy-polling, set-dumpable, strict-limits");
             return false;
         }
-        Optional<Keyword> found = table.match(scope, statement.words());
+        Optional<Keyword> found = table.match(scope, statement.tokens());
         if (found.isEmpty()) {
             unknown(section, scope, statement);
             return false;
         }
         Keyword keyword = found.get();
-        if (!standsRight(section, keyword, first)) {
+        if (!isAllowedIn(section, keyword, first)) {
             return false;
         }
-        Findings.report(keyword, first, diagnostics);
-        return keyword.status().isEffective() && innerWords(keyword, statement);
+        KeywordDiagnostics.report(keyword, first, diagnostics);
+        return keyword.status().isEffective() && checkArguments(keyword, statement);
     }
 
-    private boolean standsRight(Section section, Keyword keyword, Word at) {
+    private boolean isAllowedIn(Section section, Keyword keyword, ConfigToken at) {
         if (section.kind() == SectionKind.DEFAULTS
-                && section.nameWord() == null
+                && section.nameToken() == null
                 && RULES.contains(at.text())) {
             diagnostics.error(
                     at.position(),
@@ -209,16 +209,16 @@ public final class KeywordCheck {
     }
 
     private void unknown(Section section, Scope scope, Statement statement) {
-        Word first = statement.keyword();
+        ConfigToken first = statement.keyword();
         boolean family = table.isFamily(scope, first.text()) && statement.size() > 1;
-        Word at = family ? statement.words().get(1) : first;
+        ConfigToken at = family ? statement.tokens().get(1) : first;
         String name = family ? first.text() + " " + at.text() : first.text();
         String message = "unknown keyword '" + name + "' in '" + section.label() + "'";
         Optional<String> advice =
                 elsewhere(scope, statement)
                         .or(
                                 () ->
-                                        table.nearest(scope, statement.words())
+                                        table.nearest(scope, statement.tokens())
                                                 .or(() -> section(first.text()))
                                                 .map(known -> "did you mean '" + known + "'?"));
         if (advice.isPresent()) {
@@ -229,15 +229,15 @@ public final class KeywordCheck {
     }
 
     /** Suggests a section keyword, because a mistyped one is parsed as a keyword of the preceding section. */
-    private static Optional<String> section(String word) {
+    private static Optional<String> section(String token) {
         return Suggestions.nearest(
-                word, Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList());
+                token, Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList());
     }
 
     private Optional<String> elsewhere(Scope scope, Statement statement) {
         for (SectionKind kind : SectionKind.values()) {
             Scope other = Scope.of(kind);
-            if (other != scope && table.match(other, statement.words()).isPresent()) {
+            if (other != scope && table.match(other, statement.tokens()).isPresent()) {
                 return Optional.of("it belongs in a '" + kind.keyword() + "' section");
             }
         }
@@ -245,7 +245,7 @@ public final class KeywordCheck {
     }
 
     /** Checks nested keywords: actions, algorithms and the options of bind and server lines. */
-    private boolean innerWords(Keyword keyword, Statement statement) {
+    private boolean checkArguments(Keyword keyword, Statement statement) {
         Optional<Scope> actions = Scope.ofActions(keyword.name());
         if (actions.isPresent()) {
             return action(actions.get(), keyword, statement);
@@ -266,32 +266,32 @@ public final class KeywordCheck {
     }
 
     private boolean action(Scope scope, Keyword keyword, Statement statement) {
-        List<Word> words = statement.from(keyword.wordCount());
-        if (words.isEmpty() && scope == Scope.BALANCE) {
+        List<ConfigToken> tokens = statement.from(keyword.tokenCount());
+        if (tokens.isEmpty() && scope == Scope.BALANCE) {
             return true; // as in HAProxy: the default algorithm
         }
-        if (words.isEmpty()) {
-            Word last = statement.words().getLast();
+        if (tokens.isEmpty()) {
+            ConfigToken last = statement.tokens().getLast();
             diagnostics.error(
                     last.position(), last.width(), "'" + keyword.name() + "' expects an argument");
             return false;
         }
-        Word word = words.getFirst();
-        Optional<Keyword> found = table.match(scope, words.subList(0, 1));
+        ConfigToken token = tokens.getFirst();
+        Optional<Keyword> found = table.match(scope, tokens.subList(0, 1));
         if (found.isEmpty()) {
-            String message = "unknown '" + keyword.name() + "' argument '" + word.text() + "'";
-            table.nearest(scope, List.of(word))
+            String message = "unknown '" + keyword.name() + "' argument '" + token.text() + "'";
+            table.nearest(scope, List.of(token))
                     .ifPresentOrElse(
                             name ->
                                     diagnostics.error(
-                                            word.position(),
-                                            word.width(),
+                                            token.position(),
+                                            token.width(),
                                             message,
                                             "did you mean '" + name + "'?"),
-                            () -> diagnostics.error(word.position(), word.width(), message));
+                            () -> diagnostics.error(token.position(), token.width(), message));
             return false;
         }
-        Findings.report(found.get(), word, diagnostics);
+        KeywordDiagnostics.report(found.get(), token, diagnostics);
         return found.get().status().isEffective();
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.base.Check;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.Status;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ public final class KeywordTable {
 
     private static final String RESOURCE = "keywords.tsv";
     private static final int COLUMNS = 7;
-    private static final int MAX_KEYWORD_WORDS = 3;
+    private static final int MAX_KEYWORD_TOKENS = 3;
 
     /** Matches any {@code track-sc} action, since {@code tune.stick-counters} allows more than the table lists. */
     private static final Pattern TRACKING = Pattern.compile("track-sc[0-9]+");
@@ -64,10 +64,10 @@ public final class KeywordTable {
             }
             try {
                 Keyword keyword = row(lines.get(i));
-                Keyword twice =
+                Keyword duplicate =
                         rows.computeIfAbsent(keyword.scope(), scope -> new LinkedHashMap<>())
                                 .put(keyword.name(), keyword);
-                if (twice != null) {
+                if (duplicate != null) {
                     throw new IllegalArgumentException(keyword.key() + " twice");
                 }
             } catch (IllegalArgumentException bad) {
@@ -98,7 +98,7 @@ public final class KeywordTable {
                 keyword.status() == Status.HONOURED || !keyword.note().isEmpty(),
                 "a note is required");
         Check.argument((scope == Scope.PROXY) != keyword.sections().isEmpty(), "wrong sections");
-        Check.argument(keyword.wordCount() <= MAX_KEYWORD_WORDS, "too many tokens");
+        Check.argument(keyword.tokenCount() <= MAX_KEYWORD_TOKENS, "too many tokens");
         return keyword;
     }
 
@@ -127,9 +127,9 @@ public final class KeywordTable {
     }
 
     /** Returns the longest keyword at the start of the tokens. Ignores parenthesized arguments, so {@code set-var(txn.x)} matches {@code set-var}. */
-    public Optional<Keyword> match(Scope scope, List<Word> words) {
-        for (int count = Math.min(MAX_KEYWORD_WORDS, words.size()); count > 0; count--) {
-            Optional<Keyword> keyword = find(scope, joined(words, count));
+    public Optional<Keyword> match(Scope scope, List<ConfigToken> tokens) {
+        for (int count = Math.min(MAX_KEYWORD_TOKENS, tokens.size()); count > 0; count--) {
+            Optional<Keyword> keyword = find(scope, joined(tokens, count));
             if (keyword.isPresent()) {
                 return keyword;
             }
@@ -138,28 +138,28 @@ public final class KeywordTable {
     }
 
     /** Returns whether a multi-token keyword starts with this token, such as {@code option}. */
-    public boolean isFamily(Scope scope, String word) {
-        return in(scope).stream().anyMatch(keyword -> keyword.name().startsWith(word + " "));
+    public boolean isFamily(Scope scope, String token) {
+        return in(scope).stream().anyMatch(keyword -> keyword.name().startsWith(token + " "));
     }
 
     /** Returns the keyword closest to the tokens, if one is close enough. */
-    public Optional<String> nearest(Scope scope, List<Word> words) {
+    public Optional<String> nearest(Scope scope, List<ConfigToken> tokens) {
         Optional<String> best = Optional.empty();
-        for (int count = Math.min(MAX_KEYWORD_WORDS, words.size()); count > 0; count--) {
-            int wordCount = count;
+        for (int count = Math.min(MAX_KEYWORD_TOKENS, tokens.size()); count > 0; count--) {
+            int tokenCount = count;
             List<String> candidates =
                     in(scope).stream()
-                            .filter(keyword -> keyword.wordCount() == wordCount)
+                            .filter(keyword -> keyword.tokenCount() == tokenCount)
                             .map(Keyword::name)
                             .toList();
-            best = best.or(() -> Suggestions.nearest(joined(words, wordCount), candidates));
+            best = best.or(() -> Suggestions.nearest(joined(tokens, tokenCount), candidates));
         }
         return best;
     }
 
-    private static String joined(List<Word> words, int count) {
+    private static String joined(List<ConfigToken> tokens, int count) {
         String text =
-                words.subList(0, count).stream().map(Word::text).collect(Collectors.joining(" "));
+                tokens.subList(0, count).stream().map(ConfigToken::text).collect(Collectors.joining(" "));
         int parenthesis = text.indexOf('(');
         return parenthesis > 0 ? text.substring(0, parenthesis) : text;
     }

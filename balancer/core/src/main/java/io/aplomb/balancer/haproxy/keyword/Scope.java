@@ -65,10 +65,10 @@ public enum Scope {
 
     /** Returns the name used in the table, such as {@code tcp-request connection}. */
     public String label() {
-        String words = name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return words.startsWith("tcp-request-") || words.startsWith("tcp-response-")
-                ? words.replaceFirst("^(tcp-[a-z]+)-", "$1 ")
-                : words;
+        String text = name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return text.startsWith("tcp-request-") || text.startsWith("tcp-response-")
+                ? text.replaceFirst("^(tcp-[a-z]+)-", "$1 ")
+                : text;
     }
 
     static Optional<Scope> ofLabel(String label) {

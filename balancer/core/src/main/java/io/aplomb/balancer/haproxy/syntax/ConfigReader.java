@@ -1,10 +1,10 @@
 package io.aplomb.balancer.haproxy.syntax;
 
 import io.aplomb.balancer.haproxy.syntax.LexedLine.LexError;
-import io.aplomb.balancer.haproxy.syntax.LexedLine.Token;
+import io.aplomb.balancer.haproxy.syntax.LexedLine.RawToken;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class ConfigReader {
         this.options = options;
         this.diagnostics = diagnostics;
         this.environment = new Environment(options.environment());
-        this.tree = new TreeBuilder(diagnostics, environment, options.peerGiven());
+        this.tree = new TreeBuilder(diagnostics, environment, options.explicitPeer());
     }
 
     /** Parses the files in order as one configuration. */
@@ -46,7 +46,7 @@ public final class ConfigReader {
 
     private void readFile(ConfigSource source) {
         List<String> lines = Arrays.asList(source.text().split("\n", -1));
-        diagnostics.source(source.name(), lines.stream().map(ConfigReader::shown).toList());
+        diagnostics.source(source.name(), lines.stream().map(ConfigReader::displayText).toList());
         blocks = new ConditionalBlocks();
         for (int i = 0; i < lines.size(); i++) {
             readLine(new SourceLine(source.name(), i + 1, lines.get(i)));
@@ -63,9 +63,9 @@ public final class ConfigReader {
         blocks.unclosed().ifPresent(start -> diagnostics.error(start, 3, "'.if' without '.endif'"));
     }
 
-    private static String shown(String line) {
+    private static String displayText(String line) {
         String text = line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
-        return Octets.display(text);
+        return DisplayText.display(text);
     }
 
     private void readLine(SourceLine line) {
@@ -76,38 +76,38 @@ public final class ConfigReader {
         }
         environment.at(line.file(), line.number());
         LexedLine lexed = LineLexer.lex(line.text(), environment);
-        List<Word> words = new ArrayList<>();
-        for (Token token : lexed.tokens()) {
-            words.add(line.word(token));
+        List<ConfigToken> tokens = new ArrayList<>();
+        for (RawToken rawToken : lexed.tokens()) {
+            tokens.add(line.toToken(rawToken));
         }
         LexError error = lexed.error();
         if (error != null) {
             report(line, error);
             return;
         }
-        if (words.isEmpty()) {
+        if (tokens.isEmpty()) {
             return;
         }
         if (blocks.active()) {
-            warnOfEmptyWord(words);
+            warnOfEmptyToken(tokens);
         }
-        if (words.getFirst().text().startsWith(".")) {
-            directive(words);
+        if (tokens.getFirst().text().startsWith(".")) {
+            directive(tokens);
         } else if (blocks.active()) {
-            tree.add(words);
+            tree.add(tokens);
         }
     }
 
     /** Warns about an empty token, which ends the line for most HAProxy keywords. HAProxy also warns since 3.1. */
-    private void warnOfEmptyWord(List<Word> words) {
-        words.subList(0, words.size() - 1).stream()
-                .filter(word -> word.text().isEmpty())
+    private void warnOfEmptyToken(List<ConfigToken> tokens) {
+        tokens.subList(0, tokens.size() - 1).stream()
+                .filter(token -> token.text().isEmpty())
                 .findFirst()
                 .ifPresent(
-                        word ->
+                        token ->
                                 diagnostics.warning(
-                                        word.position(),
-                                        word.width(),
+                                        token.position(),
+                                        token.width(),
                                         "empty argument in the middle of a line",
                                         "is a variable unset? \"${NAME-default}\" gives a default"));
     }
@@ -121,49 +121,49 @@ public final class ConfigReader {
         }
     }
 
-    private void directive(List<Word> words) {
-        Word name = words.getFirst();
+    private void directive(List<ConfigToken> tokens) {
+        ConfigToken name = tokens.getFirst();
         switch (name.text()) {
             case ".if" -> {
-                boolean holds = blocks.active() && condition(words);
+                boolean holds = blocks.active() && condition(tokens);
                 if (!blocks.open(name.position(), holds)) {
                     fail(name, "too many nested '.if', max is " + ConditionalBlocks.MAX_NESTED);
                 }
             }
             case ".elif" -> {
-                boolean holds = blocks.elifMatters() && condition(words);
-                blocks.elseIf(holds).ifPresent(wrong -> fail(name, wrong));
+                boolean holds = blocks.elifMatters() && condition(tokens);
+                blocks.elseIf(holds).ifPresent(problem -> fail(name, problem));
             }
             case ".else" -> {
-                extraWords(words, 1);
-                blocks.otherwise().ifPresent(wrong -> fail(name, wrong));
+                rejectExtraTokens(tokens, 1);
+                blocks.otherwise().ifPresent(problem -> fail(name, problem));
             }
             case ".endif" -> {
-                extraWords(words, 1);
-                blocks.close().ifPresent(wrong -> fail(name, wrong));
+                rejectExtraTokens(tokens, 1);
+                blocks.close().ifPresent(problem -> fail(name, problem));
             }
             default -> {
                 if (blocks.active()) {
-                    message(words);
+                    message(tokens);
                 }
             }
         }
     }
 
-    private boolean condition(List<Word> words) {
-        String text = words.stream().skip(1).map(Word::text).collect(Collectors.joining(" "));
+    private boolean condition(List<ConfigToken> tokens) {
+        String text = tokens.stream().skip(1).map(ConfigToken::text).collect(Collectors.joining(" "));
         try {
             return Condition.holds(text, environment, options);
         } catch (ConditionException invalid) {
-            Word at = words.size() > 1 ? words.get(1) : words.getFirst();
-            fail(at, invalid.getMessage() + " in '" + words.getFirst().text() + "'");
+            ConfigToken at = tokens.size() > 1 ? tokens.get(1) : tokens.getFirst();
+            fail(at, invalid.getMessage() + " in '" + tokens.getFirst().text() + "'");
             return false;
         }
     }
 
-    private void message(List<Word> words) {
-        Word name = words.getFirst();
-        String text = words.size() > 1 ? Octets.display(words.get(1).text()) : "";
+    private void message(List<ConfigToken> tokens) {
+        ConfigToken name = tokens.getFirst();
+        String text = tokens.size() > 1 ? DisplayText.display(tokens.get(1).text()) : "";
         switch (name.text()) {
             case ".alert" -> fail(name, "'" + text + "'");
             case ".warning" -> diagnostics.warning(name.position(), name.width(), "'" + text + "'");
@@ -177,29 +177,29 @@ public final class ConfigReader {
                 diagnostics.error(
                         name.position(),
                         name.width(),
-                        "unknown directive '" + Octets.display(name.text()) + "'",
+                        "unknown directive '" + DisplayText.display(name.text()) + "'",
                         "known: .if .elif .else .endif .notice .warning .alert .diag");
                 return;
             }
         }
-        extraWords(words, 2);
+        rejectExtraTokens(tokens, 2);
     }
 
-    private void extraWords(List<Word> words, int expected) {
-        if (words.size() > expected) {
-            Word extra = words.get(expected);
+    private void rejectExtraTokens(List<ConfigToken> tokens, int expected) {
+        if (tokens.size() > expected) {
+            ConfigToken extra = tokens.get(expected);
             fail(
                     extra,
                     "unexpected argument '"
-                            + Octets.display(extra.text())
+                            + DisplayText.display(extra.text())
                             + "' for '"
-                            + words.getFirst().text()
+                            + tokens.getFirst().text()
                             + "'"
                             + (expected == 2 ? ", put the message in quotes" : ""));
         }
     }
 
-    private void fail(Word at, String message) {
+    private void fail(ConfigToken at, String message) {
         diagnostics.error(at.position(), at.width(), message);
     }
 }

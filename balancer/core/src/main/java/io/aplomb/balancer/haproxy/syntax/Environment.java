@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.syntax;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -16,11 +16,11 @@ final class Environment {
 
     Environment(Map<String, String> initial) {
         variables = new HashMap<>(initial);
-        variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
+        variables.replaceAll((_, value) -> ByteStrings.encodeUtf8(value));
     }
 
     void at(String fileName, int lineNumber) {
-        file = Octets.encodeUtf8(fileName);
+        file = ByteStrings.encodeUtf8(fileName);
         line = lineNumber;
     }
 
@@ -64,7 +64,7 @@ final class Environment {
 
     Map<String, String> snapshot() {
         Map<String, String> unicode = new HashMap<>(variables);
-        unicode.replaceAll((_, value) -> Octets.decodeUtf8(value));
+        unicode.replaceAll((_, value) -> ByteStrings.decodeUtf8(value));
         return Map.copyOf(unicode);
     }
 }

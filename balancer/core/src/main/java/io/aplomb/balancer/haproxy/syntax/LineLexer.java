@@ -1,7 +1,7 @@
 package io.aplomb.balancer.haproxy.syntax;
 
 import io.aplomb.balancer.haproxy.syntax.LexedLine.LexError;
-import io.aplomb.balancer.haproxy.syntax.LexedLine.Token;
+import io.aplomb.balancer.haproxy.syntax.LexedLine.RawToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 final class LineLexer {
 
     /** HAProxy's MAX_LINE_ARGS. */
-    static final int MAX_WORDS = 64;
+    static final int MAX_TOKENS = 64;
 
     private final String line;
     private final Environment environment;
-    private final List<Token> tokens = new ArrayList<>();
-    private final StringBuilder word = new StringBuilder();
+    private final List<RawToken> tokens = new ArrayList<>();
+    private final StringBuilder current = new StringBuilder();
     private int index;
-    private int wordStart;
+    private int tokenStart;
     private int quoteStart = -1;
     private char quote;
     private boolean quoted;
@@ -37,7 +37,7 @@ final class LineLexer {
 
     private void run() {
         skipBlanks();
-        wordStart = index;
+        tokenStart = index;
         while (error == null && !atEnd()) {
             step(line.charAt(index));
         }
@@ -48,8 +48,8 @@ final class LineLexer {
             error = new LexError("unmatched quote", quoteStart, "close the quote on the same line");
             return;
         }
-        if (!word.isEmpty()) {
-            endWord(index);
+        if (!current.isEmpty()) {
+            endToken(index);
         }
     }
 
@@ -67,13 +67,13 @@ final class LineLexer {
         } else if (c == '\\' && !in('\'')) {
             escape();
         } else if (isBlank(c) && quoteStart < 0) {
-            endWord(index);
+            endToken(index);
             skipBlanks();
-            wordStart = index;
+            tokenStart = index;
         } else if (c == '$' && in('"')) {
             variable();
         } else {
-            word.append(c);
+            current.append(c);
             index++;
         }
     }
@@ -103,7 +103,7 @@ final class LineLexer {
     }
 
     private void emitEscaped(char c, int lengthChars) {
-        word.append(c);
+        current.append(c);
         index += lengthChars;
     }
 
@@ -184,25 +184,25 @@ final class LineLexer {
         while (at < value.length()) {
             char c = value.charAt(at);
             if (!expand || !isBlank(c)) {
-                word.append(c);
+                current.append(c);
                 at++;
                 continue;
             }
             while (at < value.length() && isBlank(value.charAt(at))) {
                 at++;
             }
-            endWord(index);
+            endToken(index);
             quoted = true;
         }
     }
 
-    private void endWord(int end) {
-        if (tokens.size() == MAX_WORDS) {
-            fail("too many words, the limit is " + MAX_WORDS + " a line", wordStart, null);
+    private void endToken(int end) {
+        if (tokens.size() == MAX_TOKENS) {
+            fail("too many words, the limit is " + MAX_TOKENS + " a line", tokenStart, null);
             return;
         }
-        tokens.add(new Token(word.toString(), quoted, wordStart, Math.max(end, wordStart)));
-        word.setLength(0);
+        tokens.add(new RawToken(current.toString(), quoted, tokenStart, Math.max(end, tokenStart)));
+        current.setLength(0);
         quoted = quoteStart >= 0;
     }
 

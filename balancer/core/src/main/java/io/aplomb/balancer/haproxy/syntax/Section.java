@@ -1,32 +1,32 @@
 package io.aplomb.balancer.haproxy.syntax;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One section: its opening line and the lines up to the next section. @param keyword the token that opens it @param nameWord its name, or null if it has none; always present if the kind requires one @param fromWord the name of the defaults section after {@code from}, or null @param extraWords any further tokens on the opening line, such as the address in the obsolete {@code listen NAME IP:PORT} */
+/** One section: its opening line and the lines up to the next section. @param keyword the token that opens it @param nameToken its name, or null if it has none; always present if the kind requires one @param fromToken the name of the defaults section after {@code from}, or null @param extraTokens any further tokens on the opening line, such as the address in the obsolete {@code listen NAME IP:PORT} */
 public record Section(
         SectionKind kind,
-        Word keyword,
-        @Nullable Word nameWord,
-        @Nullable Word fromWord,
-        List<Word> extraWords,
+        ConfigToken keyword,
+        @Nullable ConfigToken nameToken,
+        @Nullable ConfigToken fromToken,
+        List<ConfigToken> extraTokens,
         List<Statement> statements) {
 
     public Section {
-        extraWords = List.copyOf(extraWords);
+        extraTokens = List.copyOf(extraTokens);
         statements = List.copyOf(statements);
     }
 
     /** Returns the name, or an empty string. */
     public String name() {
-        return nameWord == null ? "" : nameWord.text();
+        return nameToken == null ? "" : nameToken.text();
     }
 
-    public Optional<Word> from() {
-        return Optional.ofNullable(fromWord);
+    public Optional<ConfigToken> from() {
+        return Optional.ofNullable(fromToken);
     }
 
     public SourcePosition position() {
@@ -35,6 +35,6 @@ public record Section(
 
     /** Returns the label used in diagnostics, such as {@code frontend web} or {@code global}. */
     public String label() {
-        return nameWord == null ? kind.keyword() : kind.keyword() + " " + nameWord.text();
+        return nameToken == null ? kind.keyword() : kind.keyword() + " " + nameToken.text();
     }
 }

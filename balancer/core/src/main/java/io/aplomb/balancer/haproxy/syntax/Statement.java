@@ -2,11 +2,11 @@ package io.aplomb.balancer.haproxy.syntax;
 
 import io.aplomb.base.Check;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
-/** One line inside a section. @param words at least one token, without any {@code no} or {@code default} prefix */
-public record Statement(Modifier modifier, List<Word> words) {
+/** One line inside a section. @param tokens at least one token, without any {@code no} or {@code default} prefix */
+public record Statement(Modifier modifier, List<ConfigToken> tokens) {
 
     /** Prefix before the keyword (manual section 4.1 "no option"). */
     public enum Modifier {
@@ -27,27 +27,27 @@ public record Statement(Modifier modifier, List<Word> words) {
     }
 
     public Statement {
-        words = List.copyOf(words);
-        Check.argument(!words.isEmpty(), "a statement has a keyword");
+        tokens = List.copyOf(tokens);
+        Check.argument(!tokens.isEmpty(), "a statement has a keyword");
     }
 
     /** Returns the first token. */
-    public Word keyword() {
-        return words.getFirst();
+    public ConfigToken keyword() {
+        return tokens.getFirst();
     }
 
     public int size() {
-        return words.size();
+        return tokens.size();
     }
 
     /** Returns the text of a token, where the keyword is at index 0. As in HAProxy, it is empty past the end. */
     public String text(int index) {
-        return index < words.size() ? words.get(index).text() : "";
+        return index < tokens.size() ? tokens.get(index).text() : "";
     }
 
     /** Returns the tokens from an index on. */
-    public List<Word> from(int index) {
-        return words.subList(Math.min(index, words.size()), words.size());
+    public List<ConfigToken> from(int index) {
+        return tokens.subList(Math.min(index, tokens.size()), tokens.size());
     }
 
     public SourcePosition position() {
@@ -56,6 +56,6 @@ public record Statement(Modifier modifier, List<Word> words) {
 
     @Override
     public String toString() {
-        return String.join(" ", words.stream().map(Word::text).toList());
+        return String.join(" ", tokens.stream().map(ConfigToken::text).toList());
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.syntax;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,40 +16,40 @@ final class TreeBuilder {
 
     private final Diagnostics diagnostics;
     private final Environment environment;
-    private final boolean peerGiven;
+    private final boolean explicitPeer;
     private final List<Section> sections = new ArrayList<>();
     private final List<Statement> statements = new ArrayList<>();
     private @Nullable Section open;
 
-    TreeBuilder(Diagnostics diagnostics, Environment environment, boolean peerGiven) {
-        this.peerGiven = peerGiven;
+    TreeBuilder(Diagnostics diagnostics, Environment environment, boolean explicitPeer) {
+        this.explicitPeer = explicitPeer;
         this.diagnostics = diagnostics;
         this.environment = environment;
     }
 
-    void add(List<Word> words) {
-        Word first = words.getFirst();
+    void add(List<ConfigToken> tokens) {
+        ConfigToken first = tokens.getFirst();
         Optional<SectionKind> kind = SectionKind.of(first.text());
         if (kind.isPresent()) {
             close();
             statements.clear();
-            open = open(kind.get(), words);
-            environment.inSection(open.nameWord() == null ? first.text() : open.name());
+            open = open(kind.get(), tokens);
+            environment.inSection(open.nameToken() == null ? first.text() : open.name());
             return;
         }
         if (open == null) {
             outOfSection(first);
             return;
         }
-        Statement statement = statement(words);
+        Statement statement = statement(tokens);
         if (open.kind() == SectionKind.GLOBAL) {
             changeEnvironment(statement);
         }
         statements.add(statement);
     }
 
-    private void outOfSection(Word first) {
-        String message = "unknown keyword '" + Octets.display(first.text()) + "' out of section";
+    private void outOfSection(ConfigToken first) {
+        String message = "unknown keyword '" + DisplayText.display(first.text()) + "' out of section";
         List<String> names = Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList();
         String advice =
                 Suggestions.nearest(first.text(), names)
@@ -58,22 +58,22 @@ final class TreeBuilder {
         diagnostics.error(first.position(), first.width(), message, advice);
     }
 
-    private static Statement statement(List<Word> words) {
+    private static Statement statement(List<ConfigToken> tokens) {
         Statement.Modifier modifier =
-                switch (words.getFirst().text()) {
+                switch (tokens.getFirst().text()) {
                     case "no" -> Statement.Modifier.NO;
                     case "default" -> Statement.Modifier.DEFAULT;
                     default -> Statement.Modifier.NONE;
                 };
-        return modifier == Statement.Modifier.NONE || words.size() == 1
-                ? new Statement(Statement.Modifier.NONE, words)
-                : new Statement(modifier, words.subList(1, words.size()));
+        return modifier == Statement.Modifier.NONE || tokens.size() == 1
+                ? new Statement(Statement.Modifier.NONE, tokens)
+                : new Statement(modifier, tokens.subList(1, tokens.size()));
     }
 
-    private Section open(SectionKind kind, List<Word> words) {
-        List<Word> rest = new ArrayList<>(words.subList(1, words.size()));
-        Word name = null;
-        Word from = null;
+    private Section open(SectionKind kind, List<ConfigToken> tokens) {
+        List<ConfigToken> rest = new ArrayList<>(tokens.subList(1, tokens.size()));
+        ConfigToken name = null;
+        ConfigToken from = null;
         boolean startsWithFrom =
                 kind == SectionKind.DEFAULTS && !rest.isEmpty() && rest.getFirst().is("from");
         if (kind.naming() != SectionKind.Naming.NONE && !rest.isEmpty() && !startsWithFrom) {
@@ -81,7 +81,7 @@ final class TreeBuilder {
             checkName(kind, name);
         }
         if (name == null && kind.naming() == SectionKind.Naming.REQUIRED) {
-            Word keyword = words.getFirst();
+            ConfigToken keyword = tokens.getFirst();
             diagnostics.error(
                     keyword.position(),
                     keyword.width(),
@@ -93,11 +93,11 @@ final class TreeBuilder {
             rest.subList(0, 2).clear();
             checkFrom(from);
         }
-        return new Section(kind, words.getFirst(), name, from, rest, List.of());
+        return new Section(kind, tokens.getFirst(), name, from, rest, List.of());
     }
 
     /** Validates a section name: letters, digits, dash, underscore, dot and colon (manual section 4). Names of defaults sections are unrestricted. */
-    private void checkName(SectionKind kind, Word name) {
+    private void checkName(SectionKind kind, ConfigToken name) {
         if (kind == SectionKind.DEFAULTS) {
             return;
         }
@@ -112,7 +112,7 @@ final class TreeBuilder {
                         "character '"
                                 + c
                                 + "' is not permitted in the name '"
-                                + Octets.display(name.text())
+                                + DisplayText.display(name.text())
                                 + "'",
                         "use letters, digits, '-', '_', '.' and ':'");
                 return;
@@ -120,7 +120,7 @@ final class TreeBuilder {
         }
     }
 
-    private void checkFrom(Word from) {
+    private void checkFrom(ConfigToken from) {
         Set<String> known =
                 sections.stream()
                         .filter(section -> section.kind() == SectionKind.DEFAULTS)
@@ -133,17 +133,17 @@ final class TreeBuilder {
         diagnostics.error(
                 from.position(),
                 from.width(),
-                "no 'defaults' section named '" + Octets.display(from.text()) + "' above",
+                "no 'defaults' section named '" + DisplayText.display(from.text()) + "' above",
                 Suggestions.nearest(from.text(), known)
                         .map(name -> "did you mean '" + name + "'?")
-                        .orElse("put 'defaults " + Octets.display(from.text()) + "' before it"));
+                        .orElse("put 'defaults " + DisplayText.display(from.text()) + "' before it"));
     }
 
     private void changeEnvironment(Statement statement) {
         String name = statement.text(1);
         switch (statement.keyword().text()) {
             case "localpeer" -> {
-                if (!peerGiven) {
+                if (!explicitPeer) {
                     environment.set("HAPROXY_LOCALPEER", name);
                 }
             }
@@ -157,10 +157,10 @@ final class TreeBuilder {
                     environment.setIfAbsent(name, statement.text(2));
                 }
             }
-            case "unsetenv" -> statement.from(1).forEach(word -> environment.unset(word.text()));
+            case "unsetenv" -> statement.from(1).forEach(token -> environment.unset(token.text()));
             case "resetenv" ->
                     environment.retainOnly(
-                            statement.from(1).stream().map(Word::text).collect(Collectors.toSet()));
+                            statement.from(1).stream().map(ConfigToken::text).collect(Collectors.toSet()));
             default -> {
                 return;
             }
@@ -173,9 +173,9 @@ final class TreeBuilder {
                     new Section(
                             open.kind(),
                             open.keyword(),
-                            open.nameWord(),
-                            open.fromWord(),
-                            open.extraWords(),
+                            open.nameToken(),
+                            open.fromToken(),
+                            open.extraTokens(),
                             statements));
         }
         open = null;

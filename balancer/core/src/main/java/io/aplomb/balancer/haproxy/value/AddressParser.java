@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.value;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.haproxy.value.Address.Family;
 import io.aplomb.balancer.haproxy.value.Address.Ports;
 import io.aplomb.balancer.haproxy.value.Address.Transport;
@@ -136,12 +136,12 @@ public final class AddressParser {
         return switch (prefix.family()) {
             case UNIX ->
                     local(
-                            new EndpointSpec.Unix(Octets.decodeUtf8(notEmpty(rest))),
+                            new EndpointSpec.Unix(ByteStrings.decodeUtf8(notEmpty(rest))),
                             transport,
                             Family.UNIX);
             case ABSTRACT_UNIX ->
                     local(
-                            new EndpointSpec.AbstractUnix(Octets.decodeUtf8(notEmpty(rest))),
+                            new EndpointSpec.AbstractUnix(ByteStrings.decodeUtf8(notEmpty(rest))),
                             transport,
                             Family.ABSTRACT_UNIX);
             case DESCRIPTOR, SOCKET_PAIR ->
@@ -152,7 +152,7 @@ public final class AddressParser {
             case ANY ->
                     rest.startsWith("/")
                             ? local(
-                                    new EndpointSpec.Unix(Octets.decodeUtf8(rest)),
+                                    new EndpointSpec.Unix(ByteStrings.decodeUtf8(rest)),
                                     transport,
                                     Family.UNIX)
                             : inet(rest, transport, Family.ANY);
@@ -172,7 +172,7 @@ public final class AddressParser {
     }
 
     private int descriptor(String rest) throws InvalidValueException {
-        if (rest.isEmpty() || rest.length() > 9 || Numbers.leadingDigits(rest) != rest.length()) {
+        if (rest.isEmpty() || rest.length() > 9 || CappedNumbers.leadingDigits(rest) != rest.length()) {
             throw new InvalidValueException(
                     "file descriptor '" + rest + "' is not a valid integer in '" + whole + "'");
         }
@@ -266,7 +266,7 @@ public final class AddressParser {
     }
 
     private int port(String text, int lowest) throws InvalidValueException {
-        int digits = Numbers.leadingDigits(text);
+        int digits = CappedNumbers.leadingDigits(text);
         if (digits < text.length()) {
             throw new InvalidValueException(
                     "invalid character '"
@@ -277,7 +277,7 @@ public final class AddressParser {
                             + whole
                             + "'");
         }
-        long port = Numbers.parseCapped(text, Integer.MAX_VALUE);
+        long port = CappedNumbers.parseCapped(text, Integer.MAX_VALUE);
         if (text.isEmpty() || port > 65535 || port < lowest) {
             throw new InvalidValueException(
                     "invalid port '" + text + "' in '" + whole + "'", "ports: 1 to 65535");

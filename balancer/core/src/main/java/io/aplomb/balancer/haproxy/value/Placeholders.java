@@ -18,12 +18,12 @@ public final class Placeholders {
 
     private Placeholders() {}
 
-    public static boolean isPlaceholder(String word) {
-        return QUAD.matcher(word).matches() && !NUMBERS_ONLY.matcher(word).matches();
+    public static boolean isPlaceholder(String text) {
+        return QUAD.matcher(text).matches() && !NUMBERS_ONLY.matcher(text).matches();
     }
 
     /** Returns the error message for a placeholder. */
-    public static String message(String word) {
-        return "'" + word + "' " + MESSAGE_SUFFIX;
+    public static String message(String text) {
+        return "'" + text + "' " + MESSAGE_SUFFIX;
     }
 }

@@ -10,14 +10,14 @@ public final class SizeValue {
 
     /** Parses a size of at most {@link #MAX}. */
     public static long parse(String text) throws InvalidValueException {
-        int digits = Numbers.leadingDigits(text);
+        int digits = CappedNumbers.leadingDigits(text);
         String suffix = text.substring(digits);
         if (digits == 0) {
             throw new InvalidValueException(
                     "a size is expected, not '" + text + "'",
                     "write a number, or one with k, m or g");
         }
-        long number = Numbers.parseCapped(text.substring(0, digits), Long.MAX_VALUE);
+        long number = CappedNumbers.parseCapped(text.substring(0, digits), Long.MAX_VALUE);
         long factor =
                 switch (suffix) {
                     case "" -> 1L;
@@ -29,7 +29,7 @@ public final class SizeValue {
                                     "unexpected '" + suffix + "' in the size '" + text + "'",
                                     "suffixes: k m g");
                 };
-        long size = Numbers.multiplyCapped(number, factor);
+        long size = CappedNumbers.multiplyCapped(number, factor);
         if (size > MAX) {
             throw new InvalidValueException(
                     "the size '" + text + "' is too large (maximum value is " + MAX + ")");
@@ -41,10 +41,10 @@ public final class SizeValue {
     public static long parseInteger(String text, long min, long max) throws InvalidValueException {
         boolean negative = text.startsWith("-");
         String digits = negative ? text.substring(1) : text;
-        if (digits.isEmpty() || Numbers.leadingDigits(digits) != digits.length()) {
+        if (digits.isEmpty() || CappedNumbers.leadingDigits(digits) != digits.length()) {
             throw new InvalidValueException("a number is expected, not '" + text + "'");
         }
-        long value = Numbers.parseCapped(digits, Long.MAX_VALUE);
+        long value = CappedNumbers.parseCapped(digits, Long.MAX_VALUE);
         long signed = negative ? -value : value;
         if (signed < min || signed > max) {
             throw new InvalidValueException(

@@ -17,7 +17,7 @@ public final class TimeValue {
 
     /** Parses a time. @param defaultUnit the unit of a bare number: one of {@code us ms s m h d} @return milliseconds, rounded up; at most {@link #MAX_MS} */
     public static long parseMs(String text, String defaultUnit) throws InvalidValueException {
-        int digits = Numbers.leadingDigits(text);
+        int digits = CappedNumbers.leadingDigits(text);
         if (digits == 0) {
             throw new InvalidValueException(
                     text.isEmpty()
@@ -30,15 +30,15 @@ public final class TimeValue {
                     "write a number and one of " + UNITS + ", such as 30s");
         }
         String unit = digits == text.length() ? defaultUnit : text.substring(digits);
-        long number = Numbers.parseCapped(text.substring(0, digits), Long.MAX_VALUE / 1000);
+        long number = CappedNumbers.parseCapped(text.substring(0, digits), Long.MAX_VALUE / 1000);
         long milliseconds =
                 switch (unit) {
                     case "us" -> number / 1000 + (number % 1000 == 0 ? 0 : 1);
                     case "ms" -> number;
-                    case "s" -> Numbers.multiplyCapped(number, 1000);
-                    case "m" -> Numbers.multiplyCapped(number, 60_000);
-                    case "h" -> Numbers.multiplyCapped(number, 3_600_000);
-                    case "d" -> Numbers.multiplyCapped(number, 86_400_000);
+                    case "s" -> CappedNumbers.multiplyCapped(number, 1000);
+                    case "m" -> CappedNumbers.multiplyCapped(number, 60_000);
+                    case "h" -> CappedNumbers.multiplyCapped(number, 3_600_000);
+                    case "d" -> CappedNumbers.multiplyCapped(number, 86_400_000);
                     default ->
                             throw new InvalidValueException(
                                     "unknown unit '" + unit + "' in the time '" + text + "'",

@@ -3,8 +3,8 @@ package io.aplomb.balancer.nginx.compile;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ final class AccessLog {
                     + " \"$http_referer\" \"$http_user_agent\"";
 
     /** HAProxy log formats for the nginx variables that are evaluated when the request is logged. */
-    private static final Map<String, String> FIGURES =
+    private static final Map<String, String> LOG_VARIABLES =
             Map.ofEntries(
                     entry("remote_addr", "%ci"),
                     entry("remote_port", "%cp"),
@@ -43,11 +43,11 @@ final class AccessLog {
 
     private final SectionDraft section;
     private final Map<String, Directive> formats;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
     private boolean formatted;
 
     /** Creates a translator. @param formats the {@code log_format} lines by name */
-    AccessLog(SectionDraft section, Map<String, Directive> formats, Findings findings) {
+    AccessLog(SectionDraft section, Map<String, Directive> formats, NginxDiagnostics findings) {
         this.section = section;
         this.formats = formats;
         this.findings = findings;
@@ -61,27 +61,27 @@ final class AccessLog {
     }
 
     /** Writes the effective log targets. The format of the first applies to all. @param own formats for variables that differ in this kind of block */
-    void write(Level level, Text text, Map<String, String> own) throws Refusal {
+    void write(Level level, Interpolator text, Map<String, String> own) throws InvalidLineException {
         for (Directive line : level.all("access_log")) {
-            Word place = line.at(0);
-            List<String> target = target(place);
+            ConfigToken destination = line.at(0);
+            List<String> target = target(destination);
             if (target.isEmpty()) {
                 continue;
             }
-            section.add(place, target);
+            section.add(destination, target);
             line.arguments().stream()
-                    .filter(word -> word.text().startsWith("if="))
-                    .forEach(word -> findings.notice(word, "this has no effect: all requests are logged"));
+                    .filter(token -> token.text().startsWith("if="))
+                    .forEach(token -> findings.notice(token, "this has no effect: all requests are logged"));
             if (!formatted) {
-                String format = text.with(FIGURES).with(own).formatAfterwards(place, format(line));
-                section.add(place, "log-format", format);
+                String format = text.with(LOG_VARIABLES).with(own).formatForResponse(destination, format(line));
+                section.add(destination, "log-format", format);
                 formatted = true;
             }
         }
     }
 
     /** Writes the rule for {@code access_log off} in the responding block. Call it after {@link #write}. */
-    void silence(Level level, Guard guard) {
+    void silence(Level level, RuleCondition guard) {
         for (Directive line : level.all("access_log")) {
             if (formatted && line.at(0).is("off")) {
                 section.add(guard, line.at(0), "http-after-response", "set-log-level", "silent");
@@ -93,8 +93,8 @@ final class AccessLog {
         return "%[" + timer + "," + Variables.SECONDS + "]";
     }
 
-    private List<String> target(Word place) {
-        String name = place.text();
+    private List<String> target(ConfigToken destination) {
+        String name = destination.text();
         if (name.equals("off")) {
             return List.of();
         }
@@ -105,7 +105,7 @@ final class AccessLog {
             return syslog(name.substring("syslog:".length()));
         }
         findings.notice(
-                place,
+                destination,
                 "requests are not logged to files; write syslog:server=ADDRESS or /dev/stdout");
         return List.of();
     }
@@ -128,8 +128,8 @@ final class AccessLog {
         return List.of("log", server, "format", "rfc3164", facility, severity);
     }
 
-    private String format(Directive line) throws Refusal {
-        Word name = line.at(1);
+    private String format(Directive line) throws InvalidLineException {
+        ConfigToken name = line.at(1);
         if (line.arguments().size() < 2 || name.is("combined") || name.text().contains("=")) {
             return COMBINED;
         }
@@ -138,8 +138,8 @@ final class AccessLog {
             throw findings.unknown(name, "log_format", name.text(), formats.keySet());
         }
         StringBuilder all = new StringBuilder();
-        for (Word word : format.arguments().subList(1, format.arguments().size())) {
-            all.append(word.text().startsWith("escape=") ? "" : word.text());
+        for (ConfigToken token : format.arguments().subList(1, format.arguments().size())) {
+            all.append(token.text().startsWith("escape=") ? "" : token.text());
         }
         return all.toString();
     }

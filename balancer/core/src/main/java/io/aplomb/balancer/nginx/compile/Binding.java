@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,35 +13,35 @@ final class Binding {
 
     private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
-    private final String folder;
+    private final String directory;
     private final SectionDraft global;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
 
-    /** Creates a translator. @param folder the configuration directory, the base of relative paths; ends with a slash or is empty @param global receives the locations of the key files */
-    Binding(String folder, SectionDraft global, Findings findings) {
+    /** Creates a translator. @param directory the configuration directory, the base of relative paths; ends with a slash or is empty @param global receives the locations of the key files */
+    Binding(String directory, SectionDraft global, NginxDiagnostics findings) {
         this.global = global;
-        this.folder = folder;
+        this.directory = directory;
         this.findings = findings;
     }
 
-    List<String> words(Listen listen, List<VirtualServer> servers) throws Refusal {
-        List<String> words = new ArrayList<>(List.of("bind", listen.address()));
-        words.addAll(listen.options());
+    List<String> tokens(Listen listen, List<VirtualServer> servers) throws InvalidLineException {
+        List<String> tokens = new ArrayList<>(List.of("bind", listen.address()));
+        tokens.addAll(listen.options());
         if (listen.tls()) {
-            words.add("ssl");
-            certificates(listen, servers).forEach(file -> words.addAll(List.of("crt", file)));
+            tokens.add("ssl");
+            certificates(listen, servers).forEach(file -> tokens.addAll(List.of("crt", file)));
             Level level = servers.getFirst().level();
-            versions(level, words);
-            words.addAll(ClientCertificates.bindWords(servers, this::absolute, findings));
-            level.value("ssl_ciphers").ifPresent(it -> words.addAll(List.of("ciphers", it.text())));
+            versions(level, tokens);
+            tokens.addAll(ClientCertificates.bindTokens(servers, this::absolute, findings));
+            level.value("ssl_ciphers").ifPresent(it -> tokens.addAll(List.of("ciphers", it.text())));
             if (listen.http2() || level.isOn("http2", false)) {
-                words.addAll(List.of("alpn", "h2,http/1.1"));
+                tokens.addAll(List.of("alpn", "h2,http/1.1"));
             }
         }
-        return words;
+        return tokens;
     }
 
-    private Set<String> certificates(Listen listen, List<VirtualServer> servers) throws Refusal {
+    private Set<String> certificates(Listen listen, List<VirtualServer> servers) throws InvalidLineException {
         Set<String> files = new LinkedHashSet<>();
         for (VirtualServer server : servers) {
             List<Directive> own = server.level().all("ssl_certificate");
@@ -49,7 +49,7 @@ final class Binding {
             for (int i = 0; i < own.size(); i++) {
                 String file = absolute(own.get(i).at(0));
                 if (i < keys.size()) {
-                    Word key = keys.get(i).at(0);
+                    ConfigToken key = keys.get(i).at(0);
                     global.add(key, "ssl-key-file", file, absolute(key));
                 }
                 files.add(file);
@@ -62,38 +62,38 @@ final class Binding {
         return files;
     }
 
-    private String absolute(Word path) {
+    private String absolute(ConfigToken path) {
         // Collapse slashes, because the proxy looks up a key by its certificate's normalized path.
-        return (path.text().startsWith("/") ? path.text() : folder + path.text())
+        return (path.text().startsWith("/") ? path.text() : directory + path.text())
                 .replaceAll("/+", "/");
     }
 
-    private void versions(Level level, List<String> words) throws Refusal {
+    private void versions(Level level, List<String> tokens) throws InvalidLineException {
         Directive protocols = level.one("ssl_protocols").orElse(null);
         if (protocols == null) {
             return;
         }
-        int least = VERSIONS.size();
-        int most = -1;
-        for (Word word : protocols.arguments()) {
+        int min = VERSIONS.size();
+        int max = -1;
+        for (ConfigToken token : protocols.arguments()) {
             // No current TLS library supports these, including nginx's.
-            if (word.is("SSLv2") || word.is("SSLv3")) {
+            if (token.is("SSLv2") || token.is("SSLv3")) {
                 continue;
             }
-            int version = VERSIONS.indexOf(word.text());
+            int version = VERSIONS.indexOf(token.text());
             if (version < 0) {
-                throw findings.unknown(word, "protocol", word.text(), VERSIONS);
+                throw findings.unknown(token, "protocol", token.text(), VERSIONS);
             }
-            least = Math.min(least, version);
-            most = Math.max(most, version);
+            min = Math.min(min, version);
+            max = Math.max(max, version);
         }
-        if (most < 0) {
+        if (max < 0) {
             throw findings.refuse(
                     protocols.name(),
                     "no version of TLS is named",
                     "write: ssl_protocols TLSv1.2 TLSv1.3;");
         }
-        words.addAll(List.of("ssl-min-ver", haproxy(least), "ssl-max-ver", haproxy(most)));
+        tokens.addAll(List.of("ssl-min-ver", haproxy(min), "ssl-max-ver", haproxy(max)));
     }
 
     private static String haproxy(int version) {

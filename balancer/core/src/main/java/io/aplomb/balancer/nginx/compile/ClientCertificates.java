@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -19,22 +19,22 @@ final class ClientCertificates {
     private ClientCertificates() {}
 
     /** Returns the tokens to add to the {@code bind} line of these servers. @param path makes a file name absolute */
-    static List<String> bindWords(
-            List<VirtualServer> servers, Function<Word, String> path, Findings findings)
-            throws Refusal {
+    static List<String> bindTokens(
+            List<VirtualServer> servers, Function<ConfigToken, String> path, NginxDiagnostics findings)
+            throws InvalidLineException {
         List<String> agreed = List.of();
         for (VirtualServer server : servers) {
-            Word mode = server.level().value("ssl_verify_client").orElse(null);
+            ConfigToken mode = server.level().value("ssl_verify_client").orElse(null);
             if (mode == null || mode.is("off")) {
                 continue;
             }
             if (!MODES.contains(mode.text())) {
                 throw findings.unknown(mode, "mode", mode.text(), MODES);
             }
-            List<String> words = new ArrayList<>(List.of("verify", "optional"));
-            Word authorities = server.level().value("ssl_client_certificate").orElse(null);
+            List<String> tokens = new ArrayList<>(List.of("verify", "optional"));
+            ConfigToken authorities = server.level().value("ssl_client_certificate").orElse(null);
             if (mode.is("optional_no_ca")) {
-                words.addAll(
+                tokens.addAll(
                         List.of("crt-ignore-err", NO_AUTHORITY, "ca-ignore-err", NO_AUTHORITY));
             } else if (authorities == null) {
                 throw findings.refuse(
@@ -43,13 +43,13 @@ final class ClientCertificates {
                         "write: ssl_client_certificate FILE;");
             }
             if (authorities != null) {
-                words.addAll(List.of("ca-file", path.apply(authorities)));
+                tokens.addAll(List.of("ca-file", path.apply(authorities)));
             }
             server.level()
                     .value("ssl_crl")
-                    .ifPresent(file -> words.addAll(List.of("crl-file", path.apply(file))));
-            words.addAll(List.of("verify-depth", String.valueOf(depth(server, findings))));
-            if (!agreed.isEmpty() && !agreed.equals(words)) {
+                    .ifPresent(file -> tokens.addAll(List.of("crl-file", path.apply(file))));
+            tokens.addAll(List.of("verify-depth", String.valueOf(depth(server, findings))));
+            if (!agreed.isEmpty() && !agreed.equals(tokens)) {
                 throw findings.refuse(
                         authorities == null ? mode : authorities,
                         "another server at this address has different client verification settings",
@@ -57,22 +57,22 @@ final class ClientCertificates {
  + " ssl_crl and ssl_verify_depth; optional_no_ca must apply to all or"
  + " none");
             }
-            agreed = words;
+            agreed = tokens;
         }
         return agreed;
     }
 
-    private static int depth(VirtualServer server, Findings findings) throws Refusal {
-        Word given = server.level().value("ssl_verify_depth").orElse(null);
-        return given == null
+    private static int depth(VirtualServer server, NginxDiagnostics findings) throws InvalidLineException {
+        ConfigToken configured = server.level().value("ssl_verify_depth").orElse(null);
+        return configured == null
                 ? DEFAULT_DEPTH
-                : Quantities.number(given, given.text(), 0, Integer.MAX_VALUE, findings);
+                : Quantities.number(configured, configured.text(), 0, Integer.MAX_VALUE, findings);
     }
 
     /** Rejects clients without a certificate if the server requires one. As in nginx, this does not apply on a port without TLS. */
-    static void demand(VirtualServer server, Guard guard, Answers answers) {
+    static void require(VirtualServer server, RuleCondition guard, LocalResponses responses) {
         if (server.level().isOn("ssl_verify_client", false)) {
-            answers.page(guard.and("ssl_fc").andNot("ssl_c_used"), server.at(), 400);
+            responses.page(guard.and("ssl_fc").andNot("ssl_c_used"), server.at(), 400);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,70 +16,70 @@ final class Conditions {
     private Conditions() {}
 
     /** A translated condition. @param guard equivalent to the condition immediately after the rules that were written @param text includes the captures of the regular expression */
-    record Test(Guard guard, Text text) {}
+    record Test(RuleCondition guard, Interpolator text) {}
 
     /** Translates a condition. Values are copied before comparison, so that a missing one compares as an empty string. */
     static Test read(
-            Directive block, Guard around, Text text, SectionDraft rules, Findings findings)
-            throws Refusal {
-        List<Word> words = withoutBrackets(block, findings);
-        Word first = words.getFirst();
+            Directive block, RuleCondition outer, Interpolator text, SectionDraft rules, NginxDiagnostics findings)
+            throws InvalidLineException {
+        List<ConfigToken> tokens = withoutParentheses(block, findings);
+        ConfigToken first = tokens.getFirst();
         if (!first.text().startsWith("$")) {
             throw findings.refuse(
                     first,
                     "'%s' is not a variable, and file tests are not supported".formatted(first.text()),
                     "test one variable, such as $host; for files keep a web server");
         }
-        rules.add(around, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
-        if (words.size() == 1) {
+        rules.add(outer, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
+        if (tokens.size() == 1) {
             return new Test(
-                    around.and(TESTED, "-m", "len", "gt", "0").andNot(TESTED, "-m", "str", "0"),
+                    outer.and(TESTED, "-m", "len", "gt", "0").andNot(TESTED, "-m", "str", "0"),
                     text);
         }
-        Word operator = words.get(1);
-        if (words.size() != 3 || !OPERATORS.contains(operator.text())) {
+        ConfigToken operator = tokens.get(1);
+        if (tokens.size() != 3 || !OPERATORS.contains(operator.text())) {
             throw findings.refuse(
                     operator,
                     "unsupported condition",
                     "write ($variable OPERATOR text) with one of " + String.join(" ", OPERATORS));
         }
-        Word wanted = words.get(2);
-        boolean anyCase = operator.text().endsWith("*");
+        ConfigToken wanted = tokens.get(2);
+        boolean ignoreCase = operator.text().endsWith("*");
         String[] match;
         if (operator.text().endsWith("=")) {
             rules.add(
-                    around, wanted, "http-request", "set-var-fmt(txn.wanted)", text.format(wanted));
+                    outer, wanted, "http-request", "set-var-fmt(txn.wanted)", text.format(wanted));
             match = new String[] {TESTED + ",strcmp(txn.wanted)", "eq", "0"};
         } else {
-            match = Guard.expression(TESTED, wanted.text(), anyCase);
+            match = RuleCondition.expression(TESTED, wanted.text(), ignoreCase);
         }
         if (operator.text().startsWith("!")) {
-            return new Test(around.andNot(match), text);
+            return new Test(outer.andNot(match), text);
         }
         return new Test(
-                around.and(match),
-                operator.is("=") ? text : text.with(Captures.of(TESTED, wanted.text(), anyCase)));
+                outer.and(match),
+                operator.is("=") ? text : text.with(RegexCaptures.of(TESTED, wanted.text(), ignoreCase)));
     }
 
-    private static List<Word> withoutBrackets(Directive block, Findings findings) throws Refusal {
-        List<Word> words = new ArrayList<>(block.arguments());
-        Word first = words.getFirst();
-        Word last = words.getLast();
+    private static List<ConfigToken> withoutParentheses(Directive block, NginxDiagnostics findings) throws InvalidLineException {
+        List<ConfigToken> tokens = new ArrayList<>(block.arguments());
+        ConfigToken first = tokens.getFirst();
+        ConfigToken last = tokens.getLast();
         if (!first.text().startsWith("(") || !last.text().endsWith(")")) {
             throw findings.refuse(
                     first, "a condition must be in parentheses", "write: if ($variable = text) {");
         }
-        words.set(0, cut(first, first.text().substring(1)));
-        last = words.getLast();
-        words.set(words.size() - 1, cut(last, last.text().substring(0, last.text().length() - 1)));
-        words.removeIf(word -> word.text().isEmpty() && !word.quoted());
-        if (words.isEmpty()) {
+        tokens.set(0, cut(first, first.text().substring(1)));
+        last = tokens.getLast();
+        tokens.set(tokens.size() - 1, cut(last, last.text().substring(0, last.text().length() - 1)));
+        tokens.removeIf(token -> token.text().isEmpty() && !token.quoted());
+        if (tokens.isEmpty()) {
             throw findings.refuse(first, "an empty condition", "write: if ($variable = text) {");
         }
-        return words;
+        return tokens;
     }
 
-    private static Word cut(Word word, String text) {
-        return new Word(text, false, word.position(), word.width());
+    private static ConfigToken cut(ConfigToken token, String text) {
+        return new ConfigToken(text, false, token.position(), token.width());
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,22 +21,22 @@ final class Destinations {
             Pattern.compile("https?://[^/$]+(?:/.*|\\$\\{?(?:request_uri|uri)\\b.*)?");
 
     /** An address and the condition under which it applies. */
-    record One(String address, Guard guard) {}
+    record Destination(String address, RuleCondition guard) {}
 
     private Destinations() {}
 
     /** Returns the addresses, or an empty list if they cannot be determined at load time. */
-    static List<One> of(Word at, Level level, Guard guard, Text text) throws Refusal {
-        List<One> known = new ArrayList<>();
-        List<One> open = new ArrayList<>(List.of(new One(at.text(), guard)));
+    static List<Destination> of(ConfigToken at, Level level, RuleCondition guard, Interpolator text) throws InvalidLineException {
+        List<Destination> known = new ArrayList<>();
+        List<Destination> open = new ArrayList<>(List.of(new Destination(at.text(), guard)));
         for (int steps = 0; !open.isEmpty(); steps++) {
-            One next = open.removeFirst();
-            Matcher variable = Text.variablesIn(next.address());
+            Destination next = open.removeFirst();
+            Matcher variable = Interpolator.variablesIn(next.address());
             if (SERVER_KNOWN.matcher(next.address()).matches() || !variable.find()) {
                 known.add(next);
                 continue;
             }
-            String name = Text.name(variable);
+            String name = Interpolator.name(variable);
             Set<String> values = values(name, level, text);
             if (values.isEmpty() || steps + values.size() > MAX_ADDRESSES) {
                 return List.of();
@@ -47,14 +47,14 @@ final class Destinations {
                         next.address().substring(0, variable.start())
                                 + value
                                 + next.address().substring(variable.end());
-                open.add(new One(address, next.guard().and(sample, "-m", "str", "--", value)));
+                open.add(new Destination(address, next.guard().and(sample, "-m", "str", "--", value)));
             }
         }
         return known;
     }
 
-    static List<One> ofStream(Word at, Level level, Text text, Findings findings) throws Refusal {
-        List<One> all = of(at, level, Guard.ALWAYS, text);
+    static List<Destination> ofStream(ConfigToken at, Level level, Interpolator text, NginxDiagnostics findings) throws InvalidLineException {
+        List<Destination> all = of(at, level, RuleCondition.ALWAYS, text);
         if (all.isEmpty()) {
             throw findings.refuse(
                     at,
@@ -65,7 +65,7 @@ final class Destinations {
     }
 
     /** Returns a variable's possible values except the empty string, which names no server. Returns none if any contains a variable. */
-    private static Set<String> values(String name, Level level, Text text) {
+    private static Set<String> values(String name, Level level, Interpolator text) {
         Set<String> values = new LinkedHashSet<>();
         text.variables()
                 .map(name)
@@ -77,6 +77,6 @@ final class Destinations {
                     .forEach(each -> values.add(each.text(1)));
         }
         values.remove("");
-        return values.stream().anyMatch(Text::hasVariables) ? Set.of() : values;
+        return values.stream().anyMatch(Interpolator::hasVariables) ? Set.of() : values;
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,31 +19,31 @@ final class ErrorPages {
         record File(int status, String path) implements Page {}
 
         /** The text of a {@code return}. */
-        record Words(int status, String type, Word text) implements Page {}
+        record Inline(int status, String type, ConfigToken text) implements Page {}
 
         /** A redirect. */
-        record Redirect(int status, Word target) implements Page {}
+        record Redirect(int status, ConfigToken target) implements Page {}
 
         /** The built-in page. */
         record Plain(int status) implements Page {}
 
         /** A named location whose response is not known at load time. @param status the status to set on its servers' responses, or 0 to keep theirs */
-        record Named(int status, Word name) implements Page {}
+        record Named(int status, ConfigToken name) implements Page {}
 
         /** A target that cannot be served. */
-        record Unknown(Word target) implements Page {}
+        record Unknown(ConfigToken target) implements Page {}
     }
 
     static Page of(Level level, int status) {
         for (Directive each : level.all("error_page")) {
             if (statuses(each).contains(status)) {
-                List<Word> words = each.arguments();
-                String change = words.get(words.size() - 2).text();
+                List<ConfigToken> tokens = each.arguments();
+                String change = tokens.get(tokens.size() - 2).text();
                 int sent =
                         change.matches("=[2-5]\\d\\d")
                                 ? Integer.parseInt(change.substring(1))
                                 : change.startsWith("=") ? 0 : status;
-                return of(level, words.getLast(), sent);
+                return of(level, tokens.getLast(), sent);
             }
         }
         return new Page.Plain(status);
@@ -52,41 +52,41 @@ final class ErrorPages {
     /** Returns the statuses to which a line applies. */
     static List<Integer> statuses(Directive line) {
         return line.arguments().stream()
-                .map(Word::text)
-                .filter(word -> word.matches("[3-5]\\d\\d"))
+                .map(ConfigToken::text)
+                .filter(token -> token.matches("[3-5]\\d\\d"))
                 .map(Integer::valueOf)
                 .toList();
     }
 
     /** Resolves a target. @param status the status to send, or 0 for the target's own */
-    private static Page of(Level level, Word target, int status) {
+    private static Page of(Level level, ConfigToken target, int status) {
         if (!target.text().matches("[/@$].*") || target.text().startsWith("$scheme")) {
-            return new Page.Redirect(Answers.REDIRECTS.contains(status) ? status : FOUND, target);
+            return new Page.Redirect(LocalResponses.REDIRECTS.contains(status) ? status : FOUND, target);
         }
-        Level place = placeOf(level, target.text()).orElse(null);
-        if (place == null) {
+        Level location = locationOf(level, target.text()).orElse(null);
+        if (location == null) {
             return new Page.Unknown(target);
         }
         boolean named = target.text().startsWith("@");
         Optional<Page> known =
-                has(place, "if") || has(place, "set")
+                has(location, "if") || has(location, "set")
                         ? Optional.empty()
-                        : known(place, named ? "" : target.text(), status);
+                        : known(location, named ? "" : target.text(), status);
         return known.orElse(named ? new Page.Named(status, target) : new Page.Unknown(target));
     }
 
-    private static Optional<Page> known(Level place, String path, int status) {
-        Optional<Directive> answer = place.own().stream().filter(it -> it.is("return")).findFirst();
-        if (answer.isPresent()) {
-            return has(place, "rewrite") ? Optional.empty() : returned(answer.get(), place, status);
+    private static Optional<Page> known(Level location, String path, int status) {
+        Optional<Directive> returnLine = location.own().stream().filter(it -> it.is("return")).findFirst();
+        if (returnLine.isPresent()) {
+            return has(location, "rewrite") ? Optional.empty() : returned(returnLine.get(), location, status);
         }
-        return has(place, "proxy_pass") || has(place, "grpc_pass")
+        return has(location, "proxy_pass") || has(location, "grpc_pass")
                 ? Optional.empty()
-                : onlyFile(place, path).map(file -> new Page.File(status == 0 ? OK : status, file));
+                : onlyFile(location, path).map(file -> new Page.File(status == 0 ? OK : status, file));
     }
 
     /** Resolves a {@code return}. Only one with a body takes the error's status. */
-    private static Optional<Page> returned(Directive line, Level place, int status) {
+    private static Optional<Page> returned(Directive line, Level location, int status) {
         if (!line.text(0).matches("[2-5]\\d\\d") || line.at(0).is("444")) {
             return line.text(0).matches("\\d+")
                     ? Optional.empty()
@@ -97,10 +97,10 @@ final class ErrorPages {
             return Optional.of(new Page.Plain(own));
         }
         return Optional.of(
-                Answers.REDIRECTS.contains(own)
+                LocalResponses.REDIRECTS.contains(own)
                         ? new Page.Redirect(own, line.at(1))
-                        : new Page.Words(
-                                status == 0 ? own : status, Answers.typeIn(place), line.at(1)));
+                        : new Page.Inline(
+                                status == 0 ? own : status, LocalResponses.typeIn(location), line.at(1)));
     }
 
     /** Returns the single file that a location serves for every request, if there is one. @param path the requested path; empty for any */
@@ -116,15 +116,15 @@ final class ErrorPages {
         }
         return only.isEmpty()
                 ? Optional.empty()
-                : fileOf(location, only).filter(file -> !Text.hasVariables(file));
+                : fileOf(location, only).filter(file -> !Interpolator.hasVariables(file));
     }
 
-    private static boolean has(Level place, String name) {
-        return place.own().stream().anyMatch(each -> each.is(name));
+    private static boolean has(Level location, String name) {
+        return location.own().stream().anyMatch(each -> each.is(name));
     }
 
     /** Returns the named location, or the exact-match location for the path. */
-    static Optional<Level> placeOf(Level level, String target) {
+    static Optional<Level> locationOf(Level level, String target) {
         String wanted = target.startsWith("@") ? target : "=" + target;
         for (Level at = level; at != null; at = at.outer()) {
             for (Directive each : at.own()) {
@@ -139,7 +139,7 @@ final class ErrorPages {
     /** Maps a path to a file through the location's {@code alias} or {@code root}. */
     static Optional<String> fileOf(Level location, String path) {
         return location.value("alias")
-                .map(Word::text)
+                .map(ConfigToken::text)
                 .or(() -> location.value("root").map(root -> root.text() + path));
     }
 }

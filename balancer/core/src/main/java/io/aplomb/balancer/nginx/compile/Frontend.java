@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,28 +18,28 @@ final class Frontend {
     private static final String HOST = "var(txn.host)";
 
     /** Maximum number of internal redirects per request. nginx allows 10, but sites typically use one. */
-    private static final int MAX_SEARCHES_AGAIN = 3;
+    private static final int MAX_INTERNAL_REDIRECTS = 3;
 
-    private final Word at;
+    private final ConfigToken at;
     private final List<VirtualServer> servers;
     private final VirtualServer fallback;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
     private final SectionDraft section;
     private final AccessLog log;
-    private final SectionDraft arrival;
-    private final SectionDraft memory;
+    private final SectionDraft preprocessing;
+    private final SectionDraft savedValues;
     private final SectionDraft rules;
     private final Variables variables;
-    private final ErrorAnswers errors;
-    private final Answers answers;
+    private final ErrorResponses errors;
+    private final LocalResponses responses;
     private final Rewriting rewriting;
-    private final Passing passing;
+    private final ProxyPass passing;
     private final Limits limits;
     private final Mirroring mirroring;
     private final LocationChoice choice;
-    private final AnswerHeaders headers;
-    private final Access access;
-    private final FileAnswers files;
+    private final ResponseHeaderRules headers;
+    private final AccessRules access;
+    private final FileResponses files;
 
     /** Creates a translator. @param fallback the default server, for requests that match no name */
     Frontend(String name, List<VirtualServer> servers, VirtualServer fallback, Site site) {
@@ -49,21 +49,21 @@ final class Frontend {
         this.findings = site.findings();
         this.section = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.log = new AccessLog(section, site.logFormats(), findings);
-        this.arrival = new SectionDraft(SectionKind.FRONTEND, at, name);
-        this.memory = new SectionDraft(SectionKind.FRONTEND, at, name);
+        this.preprocessing = new SectionDraft(SectionKind.FRONTEND, at, name);
+        this.savedValues = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
-        this.variables = new Variables(memory, List.of("http-request"), site.maps(), findings);
+        this.variables = new Variables(savedValues, List.of("http-request"), site.maps(), findings);
         this.errors =
-                new ErrorAnswers(rules, new Text(variables, Map.of()), site.files(), findings);
-        this.answers = new Answers(rules, errors, findings);
-        this.rewriting = new Rewriting(rules, variables, answers, findings);
-        this.passing = new Passing(rules, rules, site.backends(), findings);
+                new ErrorResponses(rules, new Interpolator(variables, Map.of()), site.files(), findings);
+        this.responses = new LocalResponses(rules, errors, findings);
+        this.rewriting = new Rewriting(rules, variables, responses, findings);
+        this.passing = new ProxyPass(rules, rules, site.backends(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
         this.limits = site.limits();
-        this.choice = new LocationChoice(rules, answers, findings);
-        this.headers = new AnswerHeaders(rules, findings);
-        this.access = new Access(rules, answers, site.users(), findings);
-        this.files = new FileAnswers(site.files(), answers, errors, findings);
+        this.choice = new LocationChoice(rules, responses, findings);
+        this.headers = new ResponseHeaderRules(rules, findings);
+        this.access = new AccessRules(rules, responses, site.users(), findings);
+        this.files = new FileResponses(site.files(), responses, errors, findings);
     }
 
     /** State shared by all frontends. */
@@ -74,77 +74,77 @@ final class Frontend {
             Limits limits,
             UserFiles users,
             FileResolver files,
-            Findings findings) {}
+            NginxDiagnostics findings) {}
 
     Section build(List<List<String>> binds) {
         section.add(at, "mode", "http");
         findings.each(() -> timeouts(fallback.level()));
         binds.forEach(bind -> section.add(at, bind));
-        Arrival first = new Arrival(arrival, servers, findings);
-        first.begin(at, variables);
-        Text anywhere = new Text(variables, Map.of());
-        variables.offer("server_name", this::nameServers);
+        RequestPreprocessing first = new RequestPreprocessing(preprocessing, servers, findings);
+        first.configureHeaderNames(at, variables);
+        Interpolator anywhere = new Interpolator(variables, Map.of());
+        variables.registerLazy("server_name", this::setServerNames);
         findings.each(() -> log.write(fallback.level(), anywhere, Map.of()));
         section.add(at, "http-request", "set-var(txn.uri)", "path,path_clean");
         section.add(at, "http-request", "set-var(txn.host)", "req.fhdr(host),host_only,rtrim(.)");
         if (servers.stream()
                 .flatMap(each -> each.listens().stream())
                 .anyMatch(Listen::hasProxyHeader)) {
-            Arrival.doubtProxyHeader(arrival, at, List.of("http-request"));
+            RequestPreprocessing.distrustProxyHeader(preprocessing, at, List.of("http-request"));
         }
-        refuseOddRequests();
+        rejectMalformedRequests();
         if (servers.size() > 1) {
             chooseServer();
         }
         for (VirtualServer server : servers) {
-            Guard guard = guardOf(server);
+            RuleCondition guard = guardOf(server);
             findings.each(() -> first.write(server, guard));
             server(server, guard);
         }
         if (rewriting.hasChanges()) {
             variables.noticeMapsOfTarget();
         }
-        section.append(arrival);
-        section.append(memory);
+        section.append(preprocessing);
+        section.append(savedValues);
         section.append(rules);
         return section.build();
     }
 
     /** Rejects the requests that nginx never passes to a server, whatever the configuration. */
-    private void refuseOddRequests() {
-        answers.page(Guard.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
-        answers.page(Guard.ALWAYS.and(HOST, "-m", "sub", ".."), at, 400);
-        answers.page(Guard.ALWAYS.and("req.fhdr(host)", "-m", "len", "0"), at, 400);
+    private void rejectMalformedRequests() {
+        responses.page(RuleCondition.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
+        responses.page(RuleCondition.ALWAYS.and(HOST, "-m", "sub", ".."), at, 400);
+        responses.page(RuleCondition.ALWAYS.and("req.fhdr(host)", "-m", "len", "0"), at, 400);
         // HTTP/1.0 can name a host in the target alone, which would differ from the selected
         // server.
-        answers.page(
-                Guard.ALWAYS
+        responses.page(
+                RuleCondition.ALWAYS
                         .andNot("req.fhdr(host)", "-m", "found")
                         .andNot("url", "-m", "beg", "/"),
                 at,
                 400);
-        answers.page(Guard.ALWAYS.and("method", "TRACE"), at, 405);
+        responses.page(RuleCondition.ALWAYS.and("method", "TRACE"), at, 405);
     }
 
     /** Sets the server name variable for logs and maps, which all servers share. */
-    private void nameServers() {
+    private void setServerNames() {
         for (VirtualServer server : servers) {
-            memory.add(
+            savedValues.add(
                     guardOf(server),
                     at,
                     "http-request",
                     "set-var-fmt(txn.server_name)",
-                    Text.literal(server.name()));
+                    Interpolator.literal(server.name()));
         }
     }
 
-    private Guard guardOf(VirtualServer server) {
+    private RuleCondition guardOf(VirtualServer server) {
         return servers.size() == 1
-                ? Guard.ALWAYS
-                : Guard.ALWAYS.and(SERVER, "-m", "int", "" + server.number());
+                ? RuleCondition.ALWAYS
+                : RuleCondition.ALWAYS.and(SERVER, "-m", "int", "" + server.number());
     }
 
-    private void timeouts(Level level) throws Refusal {
+    private void timeouts(Level level) throws InvalidLineException {
         long headMs = level.timeMs("client_header_timeout", 60_000, findings);
         long bodyMs = level.timeMs("client_body_timeout", 60_000, findings);
         long sendMs = level.timeMs("send_timeout", 60_000, findings);
@@ -167,11 +167,11 @@ final class Frontend {
         names.sort(
                 Comparator.comparing((Named each) -> each.name().rank())
                         .thenComparingInt(each -> -each.name().length()));
-        Guard open = Guard.ALWAYS.andNot(SERVER, "-m", "found");
+        RuleCondition open = RuleCondition.ALWAYS.andNot(SERVER, "-m", "found");
         for (Named each : names) {
-            List<String> words = new ArrayList<>(List.of(HOST));
-            words.addAll(each.name().words());
-            choose(open.and(words.toArray(String[]::new)), each.name().at(), each.server());
+            List<String> tokens = new ArrayList<>(List.of(HOST));
+            tokens.addAll(each.name().match());
+            choose(open.and(tokens.toArray(String[]::new)), each.name().at(), each.server());
         }
         servers.stream()
                 .filter(VirtualServer::isNameless)
@@ -180,90 +180,90 @@ final class Frontend {
         choose(open, fallback.at(), fallback);
     }
 
-    private void choose(Guard guard, Word word, VirtualServer server) {
-        arrival.add(
-                guard, word, "http-request", "set-var(txn.server)", "int(" + server.number() + ")");
+    private void choose(RuleCondition guard, ConfigToken token, VirtualServer server) {
+        preprocessing.add(
+                guard, token, "http-request", "set-var(txn.server)", "int(" + server.number() + ")");
     }
 
-    private void server(VirtualServer server, Guard guard) {
-        Text text =
-                new Text(variables, Map.of("server_name", Text.literal(server.name())))
+    private void server(VirtualServer server, RuleCondition guard) {
+        Interpolator text =
+                new Interpolator(variables, Map.of("server_name", Interpolator.literal(server.name())))
                         .with(server.captures());
-        ClientCertificates.demand(server, guard, answers);
-        errors.review(server.level());
+        ClientCertificates.require(server, guard, responses);
+        errors.reportUnservable(server.level());
         List<Location> named = server.namedLocations();
-        Guard staying = named.isEmpty() ? guard : guard.andNot(ErrorAnswers.NAMED, "-m", "found");
+        RuleCondition staying = named.isEmpty() ? guard : guard.andNot(ErrorResponses.NAMED, "-m", "found");
         rewriting.ofServer(server.level(), staying, text);
         List<Location> locations = new ArrayList<>(server.allLocations());
         locations.removeAll(named);
-        List<Location> leading = locations.stream().filter(Rewriting::leadsElsewhere).toList();
+        List<Location> redirecting = locations.stream().filter(Rewriting::redirectsInternally).toList();
         boolean single =
                 locations.size() == 1
-                        && leading.isEmpty()
+                        && redirecting.isEmpty()
                         && named.isEmpty()
                         && locations.getFirst().kind().isPrefix()
                         && locations.getFirst().pattern().equals("/");
         if (!single) {
             // Covers responses of the server block itself and requests that match no location.
-            Guard placeless = guard.andNot(LocationChoice.PLACE, "-m", "found");
-            headers.write(server.level(), placeless, text);
-            log.silence(server.level(), placeless);
+            RuleCondition withoutLocation = guard.andNot(LocationChoice.LOCATION, "-m", "found");
+            headers.write(server.level(), withoutLocation, text);
+            log.silence(server.level(), withoutLocation);
             choice.write(server, guard, text);
         }
-        if (!leading.isEmpty()) {
-            searchAgain(server, leading, guard, text);
+        if (!redirecting.isEmpty()) {
+            repeatSearch(server, redirecting, guard, text);
         }
         for (Location location : locations) {
-            Guard inside = single ? guard : LocationChoice.inside(location);
+            RuleCondition inside = single ? guard : LocationChoice.inside(location);
             findings.each(() -> mirroring.write(server, location, inside, text));
             findings.each(() -> location(location, inside, Rewriting.inside(location, text)));
         }
         named.forEach(location -> findings.each(() -> named(server, location, guard, text)));
     }
 
-    private void named(VirtualServer server, Location location, Guard guard, Text text)
-            throws Refusal {
-        Word name = location.at();
-        if (Rewriting.leadsElsewhere(location)) {
+    private void named(VirtualServer server, Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        ConfigToken name = location.at();
+        if (Rewriting.redirectsInternally(location)) {
             throw findings.refuse(
                     name, "a named location cannot redirect to another location", "end its 'rewrite' with break");
         }
-        Guard sent = guard.and(ErrorAnswers.NAMED, "-m", "str", "--", name.text());
+        RuleCondition sent = guard.and(ErrorResponses.NAMED, "-m", "str", "--", name.text());
         rules.add(
                 sent,
                 name,
                 "http-request",
                 "set-var(txn.location)",
                 "int(" + location.number() + ")");
-        rewriting.beginAgain(name, sent, 0);
+        rewriting.resetLocationState(name, sent, 0);
         rules.add(sent, name, "http-request", "unset-var(txn.named)");
         mirroring.write(server, location, LocationChoice.inside(location), text);
         location(location, LocationChoice.inside(location), text);
     }
 
     /** Unrolls the location search, because rules cannot loop: locations that may redirect internally are written several times. */
-    private void searchAgain(VirtualServer server, List<Location> leading, Guard guard, Text text) {
-        Guard moved = guard.and(Rewriting.MOVED, "-m", "found");
-        for (int round = 0; round <= MAX_SEARCHES_AGAIN; round++) {
+    private void repeatSearch(VirtualServer server, List<Location> redirecting, RuleCondition guard, Interpolator text) {
+        RuleCondition moved = guard.and(Rewriting.MOVED, "-m", "found");
+        for (int round = 0; round <= MAX_INTERNAL_REDIRECTS; round++) {
             if (round > 0) {
-                choice.forget(server, moved);
+                choice.reset(server, moved);
                 choice.write(server, moved, text);
-                rewriting.beginAgain(server.at(), moved, round);
+                rewriting.resetLocationState(server.at(), moved, round);
             }
-            for (Location location : leading) {
-                Guard inside = LocationChoice.inside(location);
-                Guard due =
+            for (Location location : redirecting) {
+                RuleCondition inside = LocationChoice.inside(location);
+                RuleCondition due =
                         round == 0 ? inside : inside.and(Rewriting.ROUND, "-m", "int", "" + round);
-                hide(location, due);
+                rejectExternal(location, due);
                 rewriting.ofLocation(location, due, Rewriting.inside(location, text));
             }
         }
-        answers.page(moved, server.at(), 500);
+        responses.page(moved, server.at(), 500);
     }
 
-    private void hide(Location location, Guard guard) {
+    private void rejectExternal(Location location, RuleCondition guard) {
         if (location.level().one("internal").isPresent()) {
-            answers.error(
+            responses.error(
                     location.level(),
                     guard.andNot("var(txn.rewritten)", "-m", "found"),
                     location.at(),
@@ -271,25 +271,25 @@ final class Frontend {
         }
     }
 
-    private void location(Location location, Guard guard, Text text) throws Refusal {
+    private void location(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
         boolean named = location.kind() == Location.Kind.NAMED;
-        errors.review(location.level());
+        errors.reportUnservable(location.level());
         log.silence(location.level(), guard);
         if (!named) {
-            hide(location, guard);
+            rejectExternal(location, guard);
             access.size(location, guard);
         }
-        if (!Rewriting.leadsElsewhere(location)) {
+        if (!Rewriting.redirectsInternally(location)) {
             rewriting.ofLocation(location, guard, text);
         }
         limits.write(
-                location.level(), named ? uncounted(location, guard) : guard, text, rules, answers);
+                location.level(), named ? uncounted(location, guard) : guard, text, rules, responses);
         access.write(location.level(), guard);
         content(location, guard, text);
     }
 
     /** Returns a guard that makes limits count a request only once, even if it reaches a second location. */
-    private Guard uncounted(Location location, Guard guard) {
+    private RuleCondition uncounted(Location location, RuleCondition guard) {
         rules.add(
                 guard.andNot("sc0_tracked"),
                 location.at(),
@@ -299,8 +299,8 @@ final class Frontend {
         return guard.and("var(txn.uncounted)", "-m", "found");
     }
 
-    private void content(Location location, Guard guard, Text text) throws Refusal {
-        Guard unpassed = guard;
+    private void content(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
+        RuleCondition unpassed = guard;
         for (Directive branch : Rewriting.branches(location)) {
             if (location.within(branch).pass().isPresent()) {
                 unpassed =
@@ -308,17 +308,17 @@ final class Frontend {
                                 Rewriting.BRANCH, "-m", "int", "" + rewriting.numberOf(branch));
             }
         }
-        boolean answered = Answers.isAnswered(location.level().own());
+        boolean answered = LocalResponses.hasReturn(location.level().own());
         for (Directive each : location.level().own()) {
             if (each.is("try_files")) {
-                files.attempt(location, each, unpassed);
+                files.tryFiles(location, each, unpassed);
                 answered = true;
             } else if (each.is("stub_status")) {
                 rules.add(unpassed, each.name(), "http-request", "use-service", "stub-status");
                 answered = true;
             }
         }
-        Guard plain = guard;
+        RuleCondition plain = guard;
         for (Directive branch : Rewriting.branches(location)) {
             String number = "" + rewriting.numberOf(branch);
             pass(location.within(branch), guard.and(Rewriting.BRANCH, "-m", "int", number), text);
@@ -330,7 +330,7 @@ final class Frontend {
         }
     }
 
-    private void pass(Location location, Guard guard, Text text) throws Refusal {
+    private void pass(Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
         headers.write(location.level(), guard, text);
         Directive pass = location.pass().orElse(null);
         if (pass != null) {

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +17,7 @@ final class Grpc {
     }
 
     /** Returns whether the level was produced by {@link #asProxy}. */
-    static boolean isSpoken(Level level) {
+    static boolean isUsed(Level level) {
         return level.own().stream().anyMatch(each -> each.is("grpc_pass"));
     }
 
@@ -30,10 +30,10 @@ final class Grpc {
                 own.add(each);
             }
             if (name.startsWith(PREFIX)) {
-                Word twin = changed(each.name(), "proxy_" + name.substring(PREFIX.length()));
+                ConfigToken equivalent = changed(each.name(), "proxy_" + name.substring(PREFIX.length()));
                 own.add(
                         new Directive(
-                                twin,
+                                equivalent,
                                 each.is("grpc_pass")
                                         ? List.of(address(each.at(0)))
                                         : each.arguments(),
@@ -44,12 +44,12 @@ final class Grpc {
         return new Level(outer == null ? null : asProxy(outer), own);
     }
 
-    private static Word address(Word word) {
-        String scheme = word.text().startsWith("grpcs://") ? "https://" : "http://";
-        return changed(word, scheme + word.text().replaceFirst("^grpcs?://", ""));
+    private static ConfigToken address(ConfigToken token) {
+        String scheme = token.text().startsWith("grpcs://") ? "https://" : "http://";
+        return changed(token, scheme + token.text().replaceFirst("^grpcs?://", ""));
     }
 
-    private static Word changed(Word word, String text) {
-        return new Word(text, false, word.position(), word.width());
+    private static ConfigToken changed(ConfigToken token, String text) {
+        return new ConfigToken(text, false, token.position(), token.width());
     }
 }

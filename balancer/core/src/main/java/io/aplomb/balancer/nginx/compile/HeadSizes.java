@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
 
 /** Translator of header buffer sizes. The proxy has a single limit for message heads, so the largest configured size applies. */
@@ -18,16 +18,16 @@ final class HeadSizes {
 
     private HeadSizes() {}
 
-    static void write(List<Directive> directives, SectionDraft global, Findings findings)
-            throws Refusal {
-        long bytes = Math.min(asked(directives, findings), MAX_BYTES);
+    static void write(List<Directive> directives, SectionDraft global, NginxDiagnostics findings)
+            throws InvalidLineException {
+        long bytes = Math.min(largestConfigured(directives, findings), MAX_BYTES);
         if (bytes > STANDARD_BYTES) {
             global.add(directives.getFirst().name(), "tune.bufsize", "" + (bytes + RESERVE_BYTES));
         }
     }
 
-    private static long asked(List<Directive> directives, Findings findings) throws Refusal {
-        long most = 0;
+    private static long largestConfigured(List<Directive> directives, NginxDiagnostics findings) throws InvalidLineException {
+        long max = 0;
         for (Directive each : directives) {
             long bytes =
                     switch (each.name().text()) {
@@ -41,11 +41,11 @@ final class HeadSizes {
                                                 findings)
                                         * Math.min(
                                                 Quantities.bytes(each.at(1), findings), MAX_BYTES);
-                        case "http", "server", "location" -> asked(each.inside(), findings);
+                        case "http", "server", "location" -> largestConfigured(each.inside(), findings);
                         default -> 0;
                     };
-            most = Math.max(most, bytes);
+            max = Math.max(max, bytes);
         }
-        return most;
+        return max;
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,21 +17,21 @@ final class HttpBlock {
 
     private final Level level;
     private final Binding binding;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
     private final FileResolver files;
     private final UserFiles users;
     private int locations;
 
     HttpBlock(
             Level level,
-            String folder,
+            String directory,
             FileResolver files,
             SectionDraft global,
-            Findings findings) {
+            NginxDiagnostics findings) {
         this.files = files;
-        this.users = new UserFiles(folder, files, findings);
+        this.users = new UserFiles(directory, files, findings);
         this.level = level;
-        this.binding = new Binding(folder, global, findings);
+        this.binding = new Binding(directory, global, findings);
         this.findings = findings;
     }
 
@@ -53,7 +53,7 @@ final class HttpBlock {
                             site);
             List<List<String>> binds = new ArrayList<>();
             for (Listen listen : shared.binds()) {
-                findings.each(() -> binds.add(binding.words(listen, shared.defaultFirst())));
+                findings.each(() -> binds.add(binding.tokens(listen, shared.defaultFirst())));
             }
             sections.add(frontend.build(binds));
         }
@@ -73,7 +73,7 @@ final class HttpBlock {
         return all;
     }
 
-    static Map<String, Upstream> upstreams(Level level, Findings findings) {
+    static Map<String, Upstream> upstreams(Level level, NginxDiagnostics findings) {
         Map<String, Upstream> upstreams = new LinkedHashMap<>();
         for (Directive each : level.own()) {
             if (each.is("upstream")) {
@@ -102,31 +102,31 @@ final class HttpBlock {
         return servers;
     }
 
-    private VirtualServer server(Directive block, int number) throws Refusal {
+    private VirtualServer server(Directive block, int number) throws InvalidLineException {
         Level inside = level.inside(block);
         List<HostName> names = new ArrayList<>();
         List<Listen> listens = new ArrayList<>();
-        List<Location> places = new ArrayList<>();
+        List<Location> serverLocations = new ArrayList<>();
         String first = "";
         for (Directive each : block.inside()) {
             switch (each.name().text()) {
                 case "server_name" -> {
                     first = first.isEmpty() ? each.text(0) : first;
-                    each.arguments().forEach(word -> names.addAll(HostName.of(word)));
+                    each.arguments().forEach(token -> names.addAll(HostName.of(token)));
                 }
                 case "listen" -> listens.add(Listen.read(each, findings));
-                case "location" -> findings.each(() -> places.add(location(each, inside)));
+                case "location" -> findings.each(() -> serverLocations.add(location(each, inside)));
                 default -> {}
             }
         }
         if (listens.isEmpty()) {
             listens.add(Listen.standard(block.name()));
         }
-        return new VirtualServer(number, block.name(), inside, first, names, listens, places);
+        return new VirtualServer(number, block.name(), inside, first, names, listens, serverLocations);
     }
 
-    private Location location(Directive block, Level around) throws Refusal {
-        Level inside = around.inside(block);
+    private Location location(Directive block, Level outer) throws InvalidLineException {
+        Level inside = outer.inside(block);
         List<Location> nested = new ArrayList<>();
         for (Directive each : block.inside()) {
             if (each.is("location")
@@ -166,11 +166,11 @@ final class HttpBlock {
         }
         Map<List<Object>, Shared> groups = new LinkedHashMap<>();
         byAddress.forEach(
-                (address, those) -> {
-                    VirtualServer fallback = fallbacks.getOrDefault(address, those.getFirst());
+                (address, addressServers) -> {
+                    VirtualServer fallback = fallbacks.getOrDefault(address, addressServers.getFirst());
                     groups.computeIfAbsent(
-                                    List.of(those, fallback),
-                                    _ -> new Shared(new ArrayList<>(), those, fallback))
+                                    List.of(addressServers, fallback),
+                                    _ -> new Shared(new ArrayList<>(), addressServers, fallback))
                             .binds()
                             .add(binds.get(address));
                 });

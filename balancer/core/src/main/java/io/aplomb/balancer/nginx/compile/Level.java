@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,21 +31,21 @@ record Level(@Nullable Level outer, List<Directive> own) {
     }
 
     /** Returns the first argument of the last effective directive with this name. */
-    Optional<Word> value(String name) {
+    Optional<ConfigToken> value(String name) {
         return one(name).map(directive -> directive.at(0));
     }
 
-    boolean isOn(String name, boolean otherwise) {
-        return value(name).map(word -> word.text().equalsIgnoreCase("on")).orElse(otherwise);
+    boolean isOn(String name, boolean defaultValue) {
+        return value(name).map(token -> token.text().equalsIgnoreCase("on")).orElse(defaultValue);
     }
 
-    long timeMs(String name, long otherwiseMs, Findings findings) throws Refusal {
-        Optional<Word> word = value(name);
-        return word.isEmpty() ? otherwiseMs : Quantities.timeMs(word.get(), findings);
+    long timeMs(String name, long defaultMs, NginxDiagnostics findings) throws InvalidLineException {
+        Optional<ConfigToken> token = value(name);
+        return token.isEmpty() ? defaultMs : Quantities.timeMs(token.get(), findings);
     }
 
-    long bytes(String name, long otherwise, Findings findings) throws Refusal {
-        Optional<Word> word = value(name);
-        return word.isEmpty() ? otherwise : Quantities.bytes(word.get(), findings);
+    long bytes(String name, long defaultValue, NginxDiagnostics findings) throws InvalidLineException {
+        Optional<ConfigToken> token = value(name);
+        return token.isEmpty() ? defaultValue : Quantities.bytes(token.get(), findings);
     }
 }

@@ -3,8 +3,8 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +21,17 @@ final class Limits {
     /** Number of counters that a request can track at once. */
     private static final int COUNTERS = 3;
 
-    private static final int MANY = 1_000_000;
+    private static final int MAX_COUNT = 1_000_000;
 
     /** Minimum period for rates of one request per millisecond or more. Tables count in whole milliseconds and lose one per period: half the rate in the shortest period, but only a twentieth in this one. */
     private static final long SHORTEST_PERIOD_MS = 20;
 
     private final Map<String, Directive> zones;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
     private final Map<String, Section> tables = new LinkedHashMap<>();
 
     /** Creates a translator. @param zones the {@code limit_req_zone} and {@code limit_conn_zone} lines by zone name */
-    Limits(Map<String, Directive> zones, Findings findings) {
+    Limits(Map<String, Directive> zones, NginxDiagnostics findings) {
         this.zones = zones;
         this.findings = findings;
     }
@@ -39,7 +39,7 @@ final class Limits {
     /** Returns the name of the zone that a line defines or uses. */
     static String zone(Directive line) {
         return line.arguments().stream()
-                .map(Word::text)
+                .map(ConfigToken::text)
                 .filter(text -> text.startsWith(ZONE))
                 .map(text -> text.substring(ZONE.length()).replaceFirst(":.*", ""))
                 .findFirst()
@@ -51,8 +51,8 @@ final class Limits {
         return List.copyOf(tables.values());
     }
 
-    void write(Level level, Guard guard, Text text, SectionDraft rules, Answers answers)
-            throws Refusal {
+    void write(Level level, RuleCondition guard, Interpolator text, SectionDraft rules, LocalResponses responses)
+            throws InvalidLineException {
         int counter = 0;
         for (Directive line : level.all("limit_req")) {
             int burst = burst(line);
@@ -61,9 +61,9 @@ final class Limits {
             Window window = window(burst + 1, zone);
             long periodMs = window.periodMs();
             table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
-            Guard here = track(zone, counter, table, guard, text, rules);
+            RuleCondition here = track(zone, counter, table, guard, text, rules);
             String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
-            answers.error(
+            responses.error(
                     level,
                     here.and(passed, "ge", "" + window.requests()),
                     line.at(0),
@@ -72,22 +72,22 @@ final class Limits {
             counter++;
         }
         for (Directive line : level.all("limit_conn")) {
-            int most = Quantities.number(line.at(1), line.text(1), 1, MANY, findings);
+            int max = Quantities.number(line.at(1), line.text(1), 1, MAX_COUNT, findings);
             Directive zone = zone(line, counter);
             String table = "limit-" + zone(line);
             table(zone, table, 60_000, "conn_cur");
-            Guard here = track(zone, counter, table, guard, text, rules);
+            RuleCondition here = track(zone, counter, table, guard, text, rules);
             String open = "sc%d_conn_cur(%s)".formatted(counter, table);
-            answers.error(
+            responses.error(
                     level,
-                    here.and(open, "gt", "" + most),
+                    here.and(open, "gt", "" + max),
                     line.at(0),
                     status(level, "limit_conn_status"));
             counter++;
         }
     }
 
-    private Directive zone(Directive line, int counter) throws Refusal {
+    private Directive zone(Directive line, int counter) throws InvalidLineException {
         if (counter == COUNTERS) {
             throw findings.refuse(
                     line.name(), "more than three limits for one request", "join some of them");
@@ -118,23 +118,23 @@ final class Limits {
     }
 
     /** Tracks the request by the zone's key. A request with an empty key is not limited. */
-    private static Guard track(
-            Directive zone, int counter, String table, Guard guard, Text text, SectionDraft rules)
-            throws Refusal {
-        Word at = zone.at(0);
+    private static RuleCondition track(
+            Directive zone, int counter, String table, RuleCondition guard, Interpolator text, SectionDraft rules)
+            throws InvalidLineException {
+        ConfigToken at = zone.at(0);
         String key = "txn.limit_key" + counter;
         rules.add(guard, at, "http-request", "set-var-fmt(" + key + ")", text.format(at));
-        Guard here = guard.and("var(" + key + ")", "-m", "len", "gt", "0");
+        RuleCondition here = guard.and("var(" + key + ")", "-m", "len", "gt", "0");
         String track = "track-sc" + counter;
         rules.add(here, at, "http-request", track, "var(" + key + ")", "table", table);
         return here;
     }
 
-    private int burst(Directive line) throws Refusal {
-        for (Word word : line.arguments()) {
-            if (word.text().startsWith(BURST)) {
-                String number = word.text().substring(BURST.length());
-                return Quantities.number(word, number, 0, MANY, findings);
+    private int burst(Directive line) throws InvalidLineException {
+        for (ConfigToken token : line.arguments()) {
+            if (token.text().startsWith(BURST)) {
+                String number = token.text().substring(BURST.length());
+                return Quantities.number(token, number, 0, MAX_COUNT, findings);
             }
         }
         return 0;
@@ -143,8 +143,8 @@ final class Limits {
     /** Number of requests admitted per period. */
     private record Window(long requests, long periodMs) {}
 
-    private Window window(int requests, Directive zone) throws Refusal {
-        Word last = zone.arguments().getLast();
+    private Window window(int requests, Directive zone) throws InvalidLineException {
+        ConfigToken last = zone.arguments().getLast();
         Matcher rate = RATE.matcher(last.text());
         if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
             throw findings.refuse(last, "a rate is missing", "write for example rate=10r/s");
@@ -157,8 +157,8 @@ final class Limits {
                 : new Window(requests, periodMs);
     }
 
-    private int status(Level level, String name) throws Refusal {
-        Word word = level.value(name).orElse(null);
-        return word == null ? 503 : Quantities.number(word, word.text(), 400, 599, findings);
+    private int status(Level level, String name) throws InvalidLineException {
+        ConfigToken token = level.value(name).orElse(null);
+        return token == null ? 503 : Quantities.number(token, token.text(), 400, 599, findings);
     }
 }

@@ -1,14 +1,14 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A {@code listen} line. @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code unix@/path} @param options additional tokens for the {@code bind} line */
 record Listen(
-        Word at,
+        ConfigToken at,
         String address,
         boolean isDefault,
         boolean tls,
@@ -38,7 +38,7 @@ record Listen(
     }
 
     /** Returns the default for a server without {@code listen}. */
-    static Listen standard(Word at) {
+    static Listen standard(ConfigToken at) {
         return new Listen(at, "*:80", false, false, false, List.of());
     }
 
@@ -59,20 +59,20 @@ record Listen(
                 all);
     }
 
-    static Listen read(Directive directive, Findings findings) throws Refusal {
-        Word first = directive.at(0);
+    static Listen read(Directive directive, NginxDiagnostics findings) throws InvalidLineException {
+        ConfigToken first = directive.at(0);
         String address = address(first, findings);
         List<String> options = new ArrayList<>();
         boolean v6 = address.startsWith("[");
-        if (v6 && directive.arguments().stream().noneMatch(word -> word.is("ipv6only=off"))) {
+        if (v6 && directive.arguments().stream().noneMatch(token -> token.is("ipv6only=off"))) {
             options.add("v6only");
         }
         boolean isDefault = false;
         boolean tls = false;
         boolean http2 = false;
-        for (Word word : directive.arguments().subList(1, directive.arguments().size())) {
-            String name = word.text().substring(0, word.text().indexOf('=') + 1);
-            String value = word.text().substring(name.length());
+        for (ConfigToken token : directive.arguments().subList(1, directive.arguments().size())) {
+            String name = token.text().substring(0, token.text().indexOf('=') + 1);
+            String value = token.text().substring(name.length());
             switch (name.isEmpty() ? value : name) {
                 case "default_server", "default" -> isDefault = true;
                 case "ssl" -> tls = true;
@@ -85,30 +85,30 @@ record Listen(
                 case "reuseport", "bind", "ipv6only=" -> {}
                 case "so_keepalive=", "rcvbuf=", "sndbuf=", "setfib=", "accept_filter=" ->
                         findings.notice(
-                                word, "'%s' has no effect: the system default applies".formatted(word));
+                                token, "'%s' has no effect: the system default applies".formatted(token));
                 case "udp", "quic" ->
                         throw findings.refuse(
-                                word,
+                                token,
                                 "only TCP is served",
                                 "remove this line; a virtual_server of keepalived.conf balances UDP");
-                default -> throw findings.unknown(word, "parameter of listen", value, KNOWN);
+                default -> throw findings.unknown(token, "parameter of listen", value, KNOWN);
             }
         }
         return new Listen(first, address, isDefault, tls, http2, options);
     }
 
-    private static String address(Word word, Findings findings) throws Refusal {
-        String text = word.text();
+    private static String address(ConfigToken token, NginxDiagnostics findings) throws InvalidLineException {
+        String text = token.text();
         if (text.startsWith("unix:")) {
             return "unix@" + text.substring(5);
         }
         if (text.matches("\\d+")) {
-            return "*:" + Quantities.number(word, text, 1, 65_535, findings);
+            return "*:" + Quantities.number(token, text, 1, 65_535, findings);
         }
         int colon = text.lastIndexOf(':');
         boolean port = colon >= 0 && !text.endsWith("]");
         if (port) {
-            Quantities.number(word, text.substring(colon + 1), 1, 65_535, findings);
+            Quantities.number(token, text.substring(colon + 1), 1, 65_535, findings);
         }
         String whole = port ? text : text + ":80";
         return whole.startsWith("0.0.0.0:") ? "*" + whole.substring(7) : whole;

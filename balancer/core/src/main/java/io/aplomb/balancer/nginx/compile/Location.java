@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** A {@code location} block. @param number a one-based number, unique in the configuration @param nested the locations nested in it */
 record Location(
-        int number, Kind kind, String pattern, Word at, Level level, List<Location> nested) {
+        int number, Kind kind, String pattern, ConfigToken at, Level level, List<Location> nested) {
 
     /** Longer modifiers come first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
@@ -44,19 +44,19 @@ record Location(
 
     /** Parses a location. The space between the modifier and the pattern is optional. */
     static Location read(
-            Directive block, int number, Level given, List<Location> nested, Findings findings)
-            throws Refusal {
-        Level level = Grpc.isIn(block) ? Grpc.asProxy(given) : given;
-        Word first = block.at(0);
+            Directive block, int number, Level declared, List<Location> nested, NginxDiagnostics findings)
+            throws InvalidLineException {
+        Level level = Grpc.isIn(block) ? Grpc.asProxy(declared) : declared;
+        ConfigToken first = block.at(0);
         if (block.arguments().size() == 2) {
-            Word pattern = block.at(1);
+            ConfigToken pattern = block.at(1);
             return new Location(
                     number, kind(first, findings), pattern.text(), pattern, level, nested);
         }
         String text = first.text();
         if (text.startsWith("@")) {
             List<Directive> own = new ArrayList<>(level.own());
-            own.add(new Directive(new Word(NAME, false, first.position(), 1), List.of(), null));
+            own.add(new Directive(new ConfigToken(NAME, false, first.position(), 1), List.of(), null));
             return new Location(
                     number, Kind.NAMED, text, first, new Level(level.outer(), own), List.of());
         }
@@ -89,7 +89,7 @@ record Location(
         return new Location(number, kind, pattern, at, new Level(level, own), List.of());
     }
 
-    private static Kind kind(Word modifier, Findings findings) throws Refusal {
+    private static Kind kind(ConfigToken modifier, NginxDiagnostics findings) throws InvalidLineException {
         if (!MODIFIERS.contains(modifier.text())) {
             throw findings.unknown(modifier, "modifier", modifier.text(), MODIFIERS);
         }

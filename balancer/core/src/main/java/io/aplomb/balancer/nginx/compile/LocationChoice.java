@@ -1,6 +1,6 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,30 +9,30 @@ import java.util.List;
 final class LocationChoice {
 
     /** The number of the selected location. */
-    static final String PLACE = "var(txn.location)";
+    static final String LOCATION = "var(txn.location)";
 
     private final SectionDraft rules;
-    private final Answers answers;
-    private final Findings findings;
+    private final LocalResponses responses;
+    private final NginxDiagnostics findings;
 
-    LocationChoice(SectionDraft rules, Answers answers, Findings findings) {
+    LocationChoice(SectionDraft rules, LocalResponses responses, NginxDiagnostics findings) {
         this.rules = rules;
-        this.answers = answers;
+        this.responses = responses;
         this.findings = findings;
     }
 
-    static Guard inside(Location location) {
-        return Guard.ALWAYS.and(PLACE, "-m", "int", "" + location.number());
+    static RuleCondition inside(Location location) {
+        return RuleCondition.ALWAYS.and(LOCATION, "-m", "int", "" + location.number());
     }
 
     /** Writes the search for requests that currently have no location. */
-    void write(VirtualServer server, Guard guard, Text text) {
-        Guard open = guard.andNot(PLACE, "-m", "found");
+    void write(VirtualServer server, RuleCondition guard, Interpolator text) {
+        RuleCondition open = guard.andNot(LOCATION, "-m", "found");
         List<Location> all = server.locations();
         if (server.allLocations().stream()
                 .noneMatch(each -> each.kind().isExpression() || !each.nested().isEmpty())) {
             exact(all, open, text);
-            prefixes(all).forEach(each -> note(matching(open, each), each, "txn.location"));
+            prefixes(all).forEach(each -> select(matching(open, each), each, "txn.location"));
         } else {
             among(all, open, 0, text);
             for (int i = depth(all); i >= 0; i--) {
@@ -44,11 +44,11 @@ final class LocationChoice {
                         "var(" + prefix(i) + ")");
             }
         }
-        answers.error(server.level(), open, server.at(), 404);
+        responses.error(server.level(), open, server.at(), 404);
     }
 
     /** Resets the search state for the next search. */
-    void forget(VirtualServer server, Guard guard) {
+    void reset(VirtualServer server, RuleCondition guard) {
         for (int i = 0; i <= depth(server.locations()); i++) {
             rules.add(guard, server.at(), "http-request", "unset-var(" + prefix(i) + ")");
         }
@@ -63,12 +63,12 @@ final class LocationChoice {
                 .orElse(0);
     }
 
-    private void among(List<Location> all, Guard open, int depth, Text text) {
+    private void among(List<Location> all, RuleCondition open, int depth, Interpolator text) {
         exact(all, open, text);
         String longest = "var(" + prefix(depth) + ")";
-        Guard unknown = open.andNot(longest, "-m", "found");
-        prefixes(all).forEach(each -> note(matching(unknown, each), each, prefix(depth)));
-        Guard searching = open;
+        RuleCondition unknown = open.andNot(longest, "-m", "found");
+        prefixes(all).forEach(each -> select(matching(unknown, each), each, prefix(depth)));
+        RuleCondition searching = open;
         for (Location each : prefixes(all)) {
             String number = "" + each.number();
             among(each.nested(), open.and(longest, "-m", "int", number), depth + 1, text);
@@ -79,19 +79,19 @@ final class LocationChoice {
         expressions(all, searching);
     }
 
-    private void expressions(List<Location> all, Guard open) {
+    private void expressions(List<Location> all, RuleCondition open) {
         for (Location each : all) {
             if (each.kind().isExpression()) {
                 expressions(each.nested(), matching(open, each));
-                note(matching(open, each), each, "txn.location");
+                select(matching(open, each), each, "txn.location");
             }
         }
     }
 
-    private void exact(List<Location> all, Guard open, Text text) {
+    private void exact(List<Location> all, RuleCondition open, Interpolator text) {
         all.stream()
                 .filter(each -> each.kind() == Location.Kind.EXACT)
-                .forEach(each -> note(matching(open, each), each, "txn.location"));
+                .forEach(each -> select(matching(open, each), each, "txn.location"));
         all.stream()
                 .filter(each -> needsSlash(each, all))
                 .forEach(each -> findings.each(() -> addSlash(open, each, text)));
@@ -108,13 +108,13 @@ final class LocationChoice {
         return "txn.prefix" + depth;
     }
 
-    private static Guard matching(Guard guard, Location location) {
-        List<String> words = new ArrayList<>(List.of(Variables.URI));
-        words.addAll(location.match());
-        return guard.and(words.toArray(String[]::new));
+    private static RuleCondition matching(RuleCondition guard, Location location) {
+        List<String> tokens = new ArrayList<>(List.of(Variables.URI));
+        tokens.addAll(location.match());
+        return guard.and(tokens.toArray(String[]::new));
     }
 
-    private void note(Guard guard, Location location, String variable) {
+    private void select(RuleCondition guard, Location location, String variable) {
         rules.add(
                 guard,
                 location.at(),
@@ -133,10 +133,10 @@ final class LocationChoice {
                 && prefixes(all).stream().noneMatch(each -> pattern.equals(each.pattern() + "/"));
     }
 
-    private void addSlash(Guard open, Location location, Text text) throws Refusal {
+    private void addSlash(RuleCondition open, Location location, Interpolator text) throws InvalidLineException {
         String path = location.pattern().substring(0, location.pattern().length() - 1);
-        note(open.and(Variables.URI, "-m", "str", "--", path), location, "txn.location");
-        answers.redirect(
+        select(open.and(Variables.URI, "-m", "str", "--", path), location, "txn.location");
+        responses.redirect(
                 inside(location).and(Variables.URI, "-m", "str", "--", path),
                 location.at(),
                 text.format(location.at(), location.pattern() + "$is_args$args"),

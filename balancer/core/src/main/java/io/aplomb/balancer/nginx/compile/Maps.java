@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,10 +23,10 @@ final class Maps {
 
     private final SectionDraft rules;
     private final List<String> phase;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
 
     /** Creates a translator. @param phase the tokens that start each rule */
-    Maps(SectionDraft rules, List<String> phase, Findings findings) {
+    Maps(SectionDraft rules, List<String> phase, NginxDiagnostics findings) {
         this.rules = rules;
         this.phase = phase;
         this.findings = findings;
@@ -48,44 +48,44 @@ final class Maps {
         return block.inside().stream().filter(each -> !each.arguments().isEmpty()).toList();
     }
 
-    /** Writes the rules of one block. @param place the HAProxy variable that holds the result @param late the variables assigned by {@code set}, which have no value yet when these rules run */
-    void write(Directive block, String place, Text text, Set<String> late) throws Refusal {
-        Word source = block.at(0);
-        demandEarly(source, text, late);
+    /** Writes the rules of one block. @param target the HAProxy variable that holds the result @param late the variables assigned by {@code set}, which have no value yet when these rules run */
+    void write(Directive block, String target, Interpolator text, Set<String> late) throws InvalidLineException {
+        ConfigToken source = block.at(0);
+        rejectLateVariables(source, text, late);
         for (Directive entry : entries(block)) {
-            demandEarly(entry.at(0), text, late);
+            rejectLateVariables(entry.at(0), text, late);
         }
         boolean ofClient = block.arguments().size() == 1;
-        set(Guard.ALWAYS, source, place + ".from", ofClient ? "%[src]" : text.format(source));
-        String from = "var(" + place + ".from)";
+        set(RuleCondition.ALWAYS, source, target + ".from", ofClient ? "%[src]" : text.format(source));
+        String from = "var(" + target + ".from)";
         if (block.is("geo") && !ofClient) {
-            Guard noAddress = Guard.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
-            set(noAddress, source, place + ".from", NO_ADDRESS);
+            RuleCondition noAddress = RuleCondition.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
+            set(noAddress, source, target + ".from", NO_ADDRESS);
         }
-        Guard open = Guard.ALWAYS.andNot("var(" + place + ")", "-m", "found");
+        RuleCondition open = RuleCondition.ALWAYS.andNot("var(" + target + ")", "-m", "found");
         List<Key> keys = block.is("geo") ? networks(block, from) : keys(block, from);
         keys.sort(Comparator.comparing(Key::rank).thenComparingInt(key -> -key.length()));
         for (Key key : keys) {
             String format = text.with(key.captures()).format(key.value());
             // nginx does not try regular expressions on an empty string.
-            Guard due =
+            RuleCondition due =
                     key.rank() == HostName.Rank.EXPRESSION
                             ? open.andNot(from, "-m", "len", "0")
                             : open;
-            set(due.and(key.match().toArray(String[]::new)), key.value(), place, format);
+            set(due.and(key.match().toArray(String[]::new)), key.value(), target, format);
         }
         for (Directive entry : entries(block)) {
             if (entry.is("default")) {
-                set(open, entry.at(0), place, text.format(entry.at(0)));
+                set(open, entry.at(0), target, text.format(entry.at(0)));
             }
         }
     }
 
-    private void demandEarly(Word word, Text text, Set<String> late) throws Refusal {
-        for (Matcher used = Text.variablesIn(word.text()); used.find(); ) {
-            if (late.contains(Text.name(used)) && text.variables().map(Text.name(used)).isEmpty()) {
+    private void rejectLateVariables(ConfigToken token, Interpolator text, Set<String> late) throws InvalidLineException {
+        for (Matcher used = Interpolator.variablesIn(token.text()); used.find(); ) {
+            if (late.contains(Interpolator.name(used)) && text.variables().map(Interpolator.name(used)).isEmpty()) {
                 throw findings.refuse(
-                        word,
+                        token,
                         "a map is evaluated before any 'set'",
                         "map what the variable is set from, or use 'if'");
             }
@@ -98,7 +98,7 @@ final class Maps {
             int length,
             List<String> match,
             Map<String, String> captures,
-            Word value) {}
+            ConfigToken value) {}
 
     private static List<Key> keys(Directive block, String from) {
         boolean hosts = block.inside().stream().anyMatch(each -> each.is("hostnames"));
@@ -109,27 +109,27 @@ final class Maps {
                 continue;
             }
             if (key.startsWith("~")) {
-                boolean anyCase = key.startsWith("~*");
-                String expression = key.substring(anyCase ? 2 : 1);
-                List<String> match = List.of(Guard.expression(from, expression, anyCase));
+                boolean ignoreCase = key.startsWith("~*");
+                String expression = key.substring(ignoreCase ? 2 : 1);
+                List<String> match = List.of(RuleCondition.expression(from, expression, ignoreCase));
                 keys.add(
                         new Key(
                                 HostName.Rank.EXPRESSION,
                                 0,
                                 match,
-                                Captures.of(from, expression, anyCase),
+                                RegexCaptures.of(from, expression, ignoreCase),
                                 entry.at(0)));
             } else if (hosts && !key.isEmpty()) {
                 for (HostName name : HostName.of(entry.name())) {
                     List<String> match = new ArrayList<>(List.of(from + ",lower"));
-                    match.addAll(name.words());
+                    match.addAll(name.match());
                     keys.add(new Key(name.rank(), name.length(), match, Map.of(), entry.at(0)));
                 }
             } else {
                 List<String> match =
                         key.isEmpty()
                                 ? List.of(from, "-m", "len", "0")
-                                : List.of(from, "-m", "str", "-i", "--", unmasked(key));
+                                : List.of(from, "-m", "str", "-i", "--", unescaped(key));
                 keys.add(new Key(HostName.Rank.EXACT, 0, match, Map.of(), entry.at(0)));
             }
         }
@@ -137,7 +137,7 @@ final class Maps {
     }
 
     /** Returns the keys of a {@code geo} block, where the longest prefix wins. */
-    private List<Key> networks(Directive block, String from) throws Refusal {
+    private List<Key> networks(Directive block, String from) throws InvalidLineException {
         List<Key> keys = new ArrayList<>();
         for (Directive entry : block.inside()) {
             Matcher network = NETWORK.matcher(entry.name().text());
@@ -146,7 +146,7 @@ final class Maps {
                         network.group(1) == null
                                 ? ADDRESS_BITS
                                 : Integer.parseInt(network.group(1));
-                List<String> match = List.of(Access.isIn(from, entry.name()));
+                List<String> match = List.of(AccessRules.isIn(from, entry.name()));
                 keys.add(new Key(HostName.Rank.EXACT, bits, match, Map.of(), entry.at(0)));
             } else if (!entry.is("default")) {
                 throw findings.refuse(
@@ -159,13 +159,13 @@ final class Maps {
     }
 
     /** Removes the backslash that escapes a key that would otherwise be a parameter. */
-    private static String unmasked(String key) {
+    private static String unescaped(String key) {
         return key.startsWith("\\") ? key.substring(1) : key;
     }
 
-    private void set(Guard guard, Word at, String place, String format) {
-        List<String> words = new ArrayList<>(phase);
-        words.addAll(List.of("set-var-fmt(" + place + ")", format));
-        rules.add(guard, at, words.toArray(String[]::new));
+    private void set(RuleCondition guard, ConfigToken at, String target, String format) {
+        List<String> tokens = new ArrayList<>(phase);
+        tokens.addAll(List.of("set-var-fmt(" + target + ")", format));
+        rules.add(guard, at, tokens.toArray(String[]::new));
     }
 }

@@ -2,8 +2,8 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -15,19 +15,19 @@ final class Mirroring {
     /** nginx's default for {@code client_max_body_size}. */
     private static final String MAX_BODY = "1m";
 
-    private static final Set<String> DECIDING = Set.of("if", "return", "rewrite", "set");
+    private static final Set<String> CONTROL_DIRECTIVES = Set.of("if", "return", "rewrite", "set");
 
     private final SectionDraft rules;
     private final Backends backends;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
 
-    Mirroring(SectionDraft rules, Backends backends, Findings findings) {
+    Mirroring(SectionDraft rules, Backends backends, NginxDiagnostics findings) {
         this.rules = rules;
         this.backends = backends;
         this.findings = findings;
     }
 
-    void write(VirtualServer server, Location location, Guard guard, Text text) throws Refusal {
+    void write(VirtualServer server, Location location, RuleCondition guard, Interpolator text) throws InvalidLineException {
         List<Directive> lines = location.level().all("mirror");
         if (lines.isEmpty() || lines.getFirst().at(0).is("off") || location.pass().isEmpty()) {
             return;
@@ -37,21 +37,21 @@ final class Mirroring {
         }
     }
 
-    private void write(Word uri, Location mirror, Location location, Guard guard, Text text)
-            throws Refusal {
-        Word address = mirror.pass().orElseThrow().at(0);
+    private void write(ConfigToken uri, Location mirror, Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        ConfigToken address = mirror.pass().orElseThrow().at(0);
         SectionDraft copy = new SectionDraft(SectionKind.BACKEND, uri, "copy");
         restoreHeaders(location, copy, text);
-        copy.add(uri, "http-request", "set-var-fmt(txn.uri)", Text.literal(uri.text()));
+        copy.add(uri, "http-request", "set-var-fmt(txn.uri)", Interpolator.literal(uri.text()));
         if (address.text().endsWith("$request_uri")) {
             copy.add(uri, "http-request", "set-pathq", text.format(uri, "$request_uri"));
         } else {
-            copy.add(uri, "http-request", "set-path", Text.literal(uri.text()));
+            copy.add(uri, "http-request", "set-path", Interpolator.literal(uri.text()));
         }
-        Passing.Target target =
-                new Passing(copy, copy, backends, findings)
-                        .prepare(mirror, address, address.text(), Guard.ALWAYS, text);
-        String backend = backends.forCopies(target.upstream(), target.treatment(), copy);
+        ProxyPass.Target target =
+                new ProxyPass(copy, copy, backends, findings)
+                        .prepare(mirror, address, address.text(), RuleCondition.ALWAYS, text);
+        String backend = backends.forMirror(target.upstream(), target.settings(), copy);
         if (location.level().isOn("mirror_request_body", true)) {
             rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY);
         } else {
@@ -59,7 +59,7 @@ final class Mirroring {
         }
     }
 
-    private Location named(Word uri, VirtualServer server) throws Refusal {
+    private Location named(ConfigToken uri, VirtualServer server) throws InvalidLineException {
         Location mirror =
                 server.allLocations().stream()
                         .filter(each -> !each.kind().isExpression() && uri.is(each.pattern()))
@@ -73,7 +73,7 @@ final class Mirroring {
                                                 "write: location = %s { internal; proxy_pass http://NAME$request_uri; }"
                                                         .formatted(uri.text())));
         for (Directive each : mirror.level().own()) {
-            if (DECIDING.contains(each.name().text())) {
+            if (CONTROL_DIRECTIVES.contains(each.name().text())) {
                 throw findings.refuse(
                         each.name(),
                         "the location of a mirror can only proxy the copies",
@@ -84,17 +84,17 @@ final class Mirroring {
     }
 
     /** Restores the original headers, so that values set for the real servers, which may be secret, do not reach the mirror. */
-    private static void restoreHeaders(Location location, SectionDraft copy, Text text)
-            throws Refusal {
+    private static void restoreHeaders(Location location, SectionDraft copy, Interpolator text)
+            throws InvalidLineException {
         for (Directive header : location.level().all("proxy_set_header")) {
-            Word name = header.at(0);
+            ConfigToken name = header.at(0);
             String received =
                     text.format(
                             name,
                             "$http_" + name.text().toLowerCase(Locale.ROOT).replace('-', '_'));
             copy.add(name, "http-request", "set-header", name.text(), received);
             copy.add(
-                    Guard.ALWAYS.and("req.fhdr(" + name.text() + ")", "-m", "len", "0"),
+                    RuleCondition.ALWAYS.and("req.fhdr(" + name.text() + ")", "-m", "len", "0"),
                     name,
                     "http-request",
                     "del-header",

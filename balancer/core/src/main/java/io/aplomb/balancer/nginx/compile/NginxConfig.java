@@ -12,7 +12,7 @@ import io.aplomb.balancer.nginx.keyword.DirectiveCheck;
 import io.aplomb.balancer.nginx.syntax.ConfigReader;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +49,8 @@ public final class NginxConfig {
         sources.forEach(source -> all.addAll(reader.read(source.name(), source.text())));
         List<Directive> effective = DirectiveCheck.check(all, diagnostics);
         String first = sources.getFirst().name();
-        String folder = first.substring(0, first.lastIndexOf('/') + 1);
-        List<Section> sections = sections(effective, folder, files, new Findings(diagnostics));
+        String directory = first.substring(0, first.lastIndexOf('/') + 1);
+        List<Section> sections = sections(effective, directory, files, new NginxDiagnostics(diagnostics));
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
@@ -63,11 +63,11 @@ public final class NginxConfig {
 
     /** Translates the directives. Top-level ones are treated as a fragment included in {@code http}. */
     private static List<Section> sections(
-            List<Directive> directives, String folder, NginxFiles files, Findings findings) {
+            List<Directive> directives, String directory, NginxFiles files, NginxDiagnostics findings) {
         if (directives.isEmpty()) {
             return List.of();
         }
-        Word first = directives.getFirst().name();
+        ConfigToken first = directives.getFirst().name();
         SectionDraft global = new SectionDraft(SectionKind.GLOBAL, first, "");
         global.add(first, "h1-dialect", "rfc");
         findings.each(() -> HeadSizes.write(directives, global, findings));
@@ -77,7 +77,7 @@ public final class NginxConfig {
                 .forEach(each -> http.addAll(each.inside()));
         List<Section> sections =
                 new ArrayList<>(
-                        new HttpBlock(new Level(null, http), folder, files, global, findings)
+                        new HttpBlock(new Level(null, http), directory, files, global, findings)
                                 .sections());
         Set<String> taken = Set.copyOf(sections.stream().map(Section::name).toList());
         for (Directive each : directives) {

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,18 +14,18 @@ final class Quantities {
     private Quantities() {}
 
     /** Parses a time such as {@code 30}, {@code 500ms} or {@code 1m30s}. The default unit is seconds. */
-    static long timeMs(Word word, Findings findings) throws Refusal {
-        Matcher part = PART.matcher(word.text());
+    static long timeMs(ConfigToken token, NginxDiagnostics findings) throws InvalidLineException {
+        Matcher part = PART.matcher(token.text());
         long totalMs = 0;
         int end = 0;
         while (part.find() && part.start() == end) {
             totalMs += Long.parseLong(part.group(1)) * unitMs(part.group(2));
             end = part.end();
         }
-        if (end == 0 || end < word.text().length()) {
+        if (end == 0 || end < token.text().length()) {
             throw findings.refuse(
-                    word,
-                    "'%s' is not a time".formatted(word.text()),
+                    token,
+                    "'%s' is not a time".formatted(token.text()),
                     "write for example 30s or 1m30s");
         }
         return totalMs;
@@ -45,11 +45,11 @@ final class Quantities {
     }
 
     /** Parses a size such as {@code 512}, {@code 10k}, {@code 1m} or {@code 2g}. */
-    static long bytes(Word word, Findings findings) throws Refusal {
-        Matcher size = SIZE.matcher(word.text());
+    static long bytes(ConfigToken token, NginxDiagnostics findings) throws InvalidLineException {
+        Matcher size = SIZE.matcher(token.text());
         if (!size.matches()) {
             throw findings.refuse(
-                    word, "'%s' is not a size".formatted(word.text()), "write for example 10k or 1m");
+                    token, "'%s' is not a size".formatted(token.text()), "write for example 10k or 1m");
         }
         long number = Long.parseLong(size.group(1));
         return switch (size.group(2)) {
@@ -60,10 +60,10 @@ final class Quantities {
         };
     }
 
-    static int number(Word at, String text, int least, int most, Findings findings) throws Refusal {
+    static int number(ConfigToken at, String text, int min, int max, NginxDiagnostics findings) throws InvalidLineException {
         try {
             int number = Integer.parseInt(text);
-            if (number >= least && number <= most) {
+            if (number >= min && number <= max) {
                 return number;
             }
         } catch (NumberFormatException _) {
@@ -71,7 +71,7 @@ final class Quantities {
         }
         throw findings.refuse(
                 at,
-                "'%s' is not a number from %d to %d".formatted(text, least, most),
+                "'%s' is not a number from %d to %d".formatted(text, min, max),
                 "write digits only");
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,28 +25,28 @@ final class Rewriting {
     /** Set if {@code break} ended a location's directives after the path changed. */
     static final String OWN_PATH = "var(txn.own_path)";
 
-    private static final Set<String> OF_CONTENT = Set.of("add_header", "expires", "proxy_pass");
+    private static final Set<String> CONTENT_DIRECTIVES = Set.of("add_header", "expires", "proxy_pass");
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;
     private final Variables variables;
-    private final Answers answers;
-    private final Findings findings;
+    private final LocalResponses responses;
+    private final NginxDiagnostics findings;
     private final Map<Directive, Integer> numbers = new HashMap<>();
     private boolean changes;
 
-    Rewriting(SectionDraft rules, Variables variables, Answers answers, Findings findings) {
+    Rewriting(SectionDraft rules, Variables variables, LocalResponses responses, NginxDiagnostics findings) {
         this.rules = rules;
         this.variables = variables;
-        this.answers = answers;
+        this.responses = responses;
         this.findings = findings;
     }
 
-    void ofServer(Level level, Guard guard, Text text) {
+    void ofServer(Level level, RuleCondition guard, Interpolator text) {
         run(level.own(), new Site(level, guard, text, "txn.stop_server", false));
     }
 
-    void ofLocation(Location location, Guard guard, Text text) {
+    void ofLocation(Location location, RuleCondition guard, Interpolator text) {
         Level level = location.level();
         if (location.kind().isExpression() && mayChangePath(location)) {
             rules.add(guard, location.at(), "http-request", "set-var(txn.matched)", Variables.URI);
@@ -60,20 +60,20 @@ final class Rewriting {
     }
 
     /** Returns the variable scope extended by the captures of the location's regular expression. */
-    static Text inside(Location location, Text around) {
+    static Interpolator inside(Location location, Interpolator outer) {
         if (!location.kind().isExpression()) {
-            return around;
+            return outer;
         }
         String path = mayChangePath(location) ? "var(txn.matched)" : Variables.URI;
-        return around.with(
-                Captures.of(
+        return outer.with(
+                RegexCaptures.of(
                         path,
                         location.pattern(),
                         location.kind() == Location.Kind.EXPRESSION_ANY_CASE));
     }
 
     /** Resets the per-location state after a request has left a location. */
-    void beginAgain(Word at, Guard moved, int round) {
+    void resetLocationState(ConfigToken at, RuleCondition moved, int round) {
         rules.add(moved, at, "http-request", "set-var(txn.round)", "int(" + round + ")");
         for (String name : List.of("stop_location", "branch", "moved")) {
             rules.add(moved, at, "http-request", "unset-var(txn." + name + ")");
@@ -81,7 +81,7 @@ final class Rewriting {
     }
 
     /** Returns whether the location may change the path and trigger another location search. */
-    static boolean leadsElsewhere(Location location) {
+    static boolean redirectsInternally(Location location) {
         return has(location, each -> changesPath(each) && !each.text(2).equals("break"));
     }
 
@@ -108,7 +108,7 @@ final class Rewriting {
                 .filter(
                         each ->
                                 each.inside().stream()
-                                        .anyMatch(it -> OF_CONTENT.contains(it.name().text())))
+                                        .anyMatch(it -> CONTENT_DIRECTIVES.contains(it.name().text())))
                 .toList();
     }
 
@@ -118,8 +118,8 @@ final class Rewriting {
     }
 
     /** Context of a directive. @param stop the variable that is set to skip the block's remaining directives */
-    private record Site(Level level, Guard guard, Text text, String stop, boolean inLocation) {
-        Site within(Guard inner) {
+    private record Site(Level level, RuleCondition guard, Interpolator text, String stop, boolean inLocation) {
+        Site within(RuleCondition inner) {
             return new Site(level, inner, text, stop, inLocation);
         }
     }
@@ -141,9 +141,9 @@ final class Rewriting {
                 || (directive.is("if") && directive.inside().stream().anyMatch(Rewriting::mayStop));
     }
 
-    private void write(Directive directive, Site site) throws Refusal {
+    private void write(Directive directive, Site site) throws InvalidLineException {
         switch (directive.name().text()) {
-            case "return" -> answers.write(directive, site.level(), site.guard(), site.text());
+            case "return" -> responses.write(directive, site.level(), site.guard(), site.text());
             case "rewrite" -> rewrite(directive, site);
             case "set" -> set(directive, site);
             case "break" -> {
@@ -158,13 +158,13 @@ final class Rewriting {
     }
 
     /** Writes an {@code if}. The condition is evaluated once, because the body may change what it tests. */
-    private void branch(Directive block, Site site) throws Refusal {
-        Word at = block.name();
+    private void branch(Directive block, Site site) throws InvalidLineException {
+        ConfigToken at = block.name();
         String number = "" + numberOf(block);
         Conditions.Test test = Conditions.read(block, site.guard(), site.text(), rules, findings);
         String held = site.inLocation() ? "txn.branch" : "txn.server_branch";
         rules.add(test.guard(), at, "http-request", "set-var(" + held + ")", "int(" + number + ")");
-        Guard inside = site.guard().and("var(" + held + ")", "-m", "int", number);
+        RuleCondition inside = site.guard().and("var(" + held + ")", "-m", "int", number);
         run(
                 block.inside(),
                 new Site(
@@ -175,55 +175,55 @@ final class Rewriting {
                         site.inLocation()));
     }
 
-    private void keep(Word at, Guard changed) {
+    private void keep(ConfigToken at, RuleCondition changed) {
         rules.add(changed, at, "http-request", "set-var(txn.own_path)", "int(1)");
         rules.add(changed, at, "http-request", "unset-var(txn.moved)");
     }
 
-    private void stop(Word at, Guard guard, Site site) {
+    private void stop(ConfigToken at, RuleCondition guard, Site site) {
         rules.add(guard, at, "http-request", "set-var(" + site.stop() + ")", "int(1)");
     }
 
-    private void set(Directive directive, Site site) throws Refusal {
-        Word name = directive.at(0);
+    private void set(Directive directive, Site site) throws InvalidLineException {
+        ConfigToken name = directive.at(0);
         if (!name.text().matches("\\$\\w+")) {
             throw findings.refuse(name, "a variable must start with $", "write: set $name value;");
         }
         String format = site.text().format(directive.at(1));
-        String place = Variables.place(name.text().substring(1));
+        String target = Variables.storageName(name.text().substring(1));
         variables.define(name, name.text().substring(1));
-        rules.add(site.guard(), name, "http-request", "set-var-fmt(" + place + ")", format);
+        rules.add(site.guard(), name, "http-request", "set-var-fmt(" + target + ")", format);
     }
 
-    private void rewrite(Directive directive, Site site) throws Refusal {
-        Word expression = directive.at(0);
-        Word replacement = directive.at(1);
+    private void rewrite(Directive directive, Site site) throws InvalidLineException {
+        ConfigToken expression = directive.at(0);
+        ConfigToken replacement = directive.at(1);
         String flag = directive.text(2);
         if (!flag.isEmpty() && !FLAGS.contains(flag)) {
             throw findings.unknown(directive.at(2), "flag", flag, FLAGS);
         }
-        Text text = withGroups(site, expression, "");
-        Text inQuery =
+        Interpolator text = withGroups(site, expression, "");
+        Interpolator inQuery =
                 withGroups(
                         site,
                         expression,
                         ",path_enc,regsub(&,%26,g),regsub(;,%3B,g),regsub('\\+',%2B,g)");
-        Guard matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
+        RuleCondition matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
         if (!changesPath(directive)) {
             int status = flag.equals("permanent") ? 301 : 302;
             String plain = target(replacement, text, text);
             String escaped =
                     target(replacement, withGroups(site, expression, ",path_enc"), inQuery);
             if (!escaped.equals(plain)) {
-                answers.redirect(
+                responses.redirect(
                         encoded(matching, replacement), replacement, escaped, status, text);
             }
-            answers.redirect(matching, replacement, plain, status, text);
+            responses.redirect(matching, replacement, plain, status, text);
             return;
         }
         changes = true;
         change(matching, replacement, text, inQuery);
-        Guard changed = Guard.ALWAYS.and("var(txn.next)", "-m", "found");
+        RuleCondition changed = RuleCondition.ALWAYS.and("var(txn.next)", "-m", "found");
         if (site.inLocation() && flag.equals("break")) {
             keep(replacement, changed);
         } else if (site.inLocation()) {
@@ -235,16 +235,16 @@ final class Rewriting {
         rules.add(replacement, "http-request", "unset-var(txn.next)");
     }
 
-    private static Text withGroups(Site site, Word expression, String converters) {
-        return site.text().with(Captures.of(Variables.URI, expression.text(), false, converters));
+    private static Interpolator withGroups(Site site, ConfigToken expression, String converters) {
+        return site.text().with(RegexCaptures.of(Variables.URI, expression.text(), false, converters));
     }
 
     /** Returns the condition that the path arrived percent-encoded. Captures must then be re-encoded in a query or URL, or %26 would let the client inject a parameter. */
-    private Guard encoded(Guard guard, Word at) throws Refusal {
+    private RuleCondition encoded(RuleCondition guard, ConfigToken at) throws InvalidLineException {
         return guard.and(variables.sample(at, "request_uri"), "-m", "reg", "^[^?]*[%+]");
     }
 
-    private static String target(Word replacement, Text inPath, Text inQuery) throws Refusal {
+    private static String target(ConfigToken replacement, Interpolator inPath, Interpolator inQuery) throws InvalidLineException {
         String address = replacement.text();
         String path = inPath.format(replacement, pathOf(replacement));
         if (!address.contains("?")) {
@@ -254,31 +254,31 @@ final class Rewriting {
         return query.isEmpty() ? path : path + "?" + query;
     }
 
-    private static String pathOf(Word replacement) {
+    private static String pathOf(ConfigToken replacement) {
         return replacement.text().split("\\?", 2)[0];
     }
 
     /** Returns the format for the text after the first ?, followed by the request's own query unless the replacement ends with a ?. */
-    private static String query(Word replacement, Text text) throws Refusal {
+    private static String query(ConfigToken replacement, Interpolator text) throws InvalidLineException {
         String address = replacement.text();
-        String given = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");
-        return text.format(replacement, given)
+        String specified = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");
+        return text.format(replacement, specified)
                 + (address.endsWith("?") ? "" : "%[query,regsub('^(.)','&\\1')]");
     }
 
-    private void change(Guard matching, Word replacement, Text text, Text inQuery) throws Refusal {
+    private void change(RuleCondition matching, ConfigToken replacement, Interpolator text, Interpolator inQuery) throws InvalidLineException {
         String next = "var(txn.next)";
-        Guard changed = Guard.ALWAYS.and(next, "-m", "found");
+        RuleCondition changed = RuleCondition.ALWAYS.and(next, "-m", "found");
         String path = text.format(replacement, pathOf(replacement));
         rules.add(matching, replacement, "http-request", "set-var-fmt(txn.next)", path);
         if (replacement.text().contains("?")) {
             String plain = query(replacement, text);
             String escaped = query(replacement, inQuery);
-            String note = "set-var-fmt(txn.next_query)";
-            rules.add(changed, replacement, "http-request", note, plain);
+            String action = "set-var-fmt(txn.next_query)";
+            rules.add(changed, replacement, "http-request", action, plain);
             if (!escaped.equals(plain)) {
                 rules.add(
-                        encoded(changed, replacement), replacement, "http-request", note, escaped);
+                        encoded(changed, replacement), replacement, "http-request", action, escaped);
             }
             rules.add(
                     changed,

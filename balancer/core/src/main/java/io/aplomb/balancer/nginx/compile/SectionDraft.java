@@ -3,7 +3,7 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.haproxy.syntax.Statement;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,31 +11,31 @@ import java.util.List;
 final class SectionDraft {
 
     private final SectionKind kind;
-    private final Word name;
+    private final ConfigToken name;
     private final List<Statement> statements = new ArrayList<>();
 
     /** Creates an empty section. @param at the token that gives the section its position */
-    SectionDraft(SectionKind kind, Word at, String name) {
+    SectionDraft(SectionKind kind, ConfigToken at, String name) {
         this.kind = kind;
-        this.name = word(at, name);
+        this.name = token(at, name);
     }
 
     /** Adds a line from its tokens, which need no quoting. */
-    SectionDraft add(Word at, List<String> words) {
+    SectionDraft add(ConfigToken at, List<String> tokens) {
         statements.add(
                 new Statement(
                         Statement.Modifier.NONE,
-                        words.stream().map(text -> word(at, text)).toList()));
+                        tokens.stream().map(text -> token(at, text)).toList()));
         return this;
     }
 
-    SectionDraft add(Word at, String... words) {
-        return add(at, List.of(words));
+    SectionDraft add(ConfigToken at, String... tokens) {
+        return add(at, List.of(tokens));
     }
 
     /** Adds a rule that applies only if the guard holds. */
-    SectionDraft add(Guard guard, Word at, String... words) {
-        List<String> all = new ArrayList<>(List.of(words));
+    SectionDraft add(RuleCondition guard, ConfigToken at, String... tokens) {
+        List<String> all = new ArrayList<>(List.of(tokens));
         all.addAll(guard.condition());
         return add(at, all);
     }
@@ -49,7 +49,7 @@ final class SectionDraft {
         return new Section(kind, name, name, null, List.of(), statements);
     }
 
-    private static Word word(Word at, String text) {
-        return new Word(text, false, at.position(), at.width());
+    private static ConfigToken token(ConfigToken at, String text) {
+        return new ConfigToken(text, false, at.position(), at.width());
     }
 }

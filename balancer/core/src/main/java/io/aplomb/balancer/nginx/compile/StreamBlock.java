@@ -3,8 +3,8 @@ package io.aplomb.balancer.nginx.compile;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,9 @@ final class StreamBlock {
     private static final List<String> PHASE = List.of("tcp-request", "content");
 
     private final Level level;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
 
-    StreamBlock(Level level, Findings findings) {
+    StreamBlock(Level level, NginxDiagnostics findings) {
         this.level = level;
         this.findings = findings;
     }
@@ -37,7 +37,7 @@ final class StreamBlock {
         return sections;
     }
 
-    private Section server(Directive block, Backends backends) throws Refusal {
+    private Section server(Directive block, Backends backends) throws InvalidLineException {
         Level inside = level.inside(block);
         Directive pass = inside.one("proxy_pass").orElse(null);
         List<Directive> listens = inside.all("listen");
@@ -47,14 +47,14 @@ final class StreamBlock {
                     "a server of 'stream' needs 'listen' and 'proxy_pass'",
                     "write: listen PORT; proxy_pass NAME;");
         }
-        Word at = pass.at(0);
+        ConfigToken at = pass.at(0);
         Listen first = Listen.read(listens.getFirst(), findings);
         String name = "nginx-stream" + first.address().replaceAll("[^A-Za-z0-9_.:-]", "");
         SectionDraft section = new SectionDraft(SectionKind.FRONTEND, block.name(), name);
         section.add(at, "mode", "tcp");
         // nginx has one idle timeout for the whole session, in both directions.
-        long silenceMs = inside.timeMs("proxy_timeout", 600_000, findings);
-        section.add(at, "timeout", "client", silenceMs + "ms");
+        long idleMs = inside.timeMs("proxy_timeout", 600_000, findings);
+        section.add(at, "timeout", "client", idleMs + "ms");
         boolean proxied = false;
         for (Directive each : listens) {
             Listen listen = Listen.read(each, findings);
@@ -68,8 +68,8 @@ final class StreamBlock {
             proxied |= listen.hasProxyHeader();
         }
         if (proxied) {
-            Arrival.doubtProxyHeader(section, at, PHASE);
-            Arrival.believeProxyHeader(inside, Guard.ALWAYS, section, PHASE);
+            RequestPreprocessing.distrustProxyHeader(section, at, PHASE);
+            RequestPreprocessing.trustProxyHeader(inside, RuleCondition.ALWAYS, section, PHASE);
         }
         if (inside.isOn("proxy_protocol", false)) {
             // Send servers the socket's local address, not the one from a PROXY header or the
@@ -81,9 +81,9 @@ final class StreamBlock {
         return section.build();
     }
 
-    private void route(Level inside, Word at, SectionDraft section, Backends backends)
-            throws Refusal {
-        for (Access.Denial each : Access.denials(inside, Guard.ALWAYS)) {
+    private void route(Level inside, ConfigToken at, SectionDraft section, Backends backends)
+            throws InvalidLineException {
+        for (AccessRules.Denial each : AccessRules.denials(inside, RuleCondition.ALWAYS)) {
             section.add(each.guard(), each.at(), "tcp-request", "content", "reject");
         }
         if (inside.isOn("ssl_preread", false)) {
@@ -92,22 +92,22 @@ final class StreamBlock {
             // The condition stays undecided until the hello is complete, which delays all later
             // rules.
             section.add(
-                    Guard.ALWAYS.and("req.ssl_hello_type", "1"),
+                    RuleCondition.ALWAYS.and("req.ssl_hello_type", "1"),
                     at,
                     "tcp-request",
                     "content",
                     "set-var(txn.hello)",
                     "int(1)");
         }
-        Text text = new Text(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
+        Interpolator text = new Interpolator(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
         // A stream session has no status here.
         new AccessLog(section, AccessLog.formats(level), findings)
                 .write(inside, text, Map.of("status", "-"));
-        List<Destinations.One> all = Destinations.ofStream(at, inside, text, findings);
-        Treatment treatment = Treatment.ofStream(inside, findings);
-        for (Destinations.One each : all) {
+        List<Destinations.Destination> all = Destinations.ofStream(at, inside, text, findings);
+        UpstreamSettings settings = UpstreamSettings.ofStream(inside, findings);
+        for (Destinations.Destination each : all) {
             Upstream upstream = backends.named(at, each.address(), 0);
-            Word key = upstream.hashKey();
+            ConfigToken key = upstream.hashKey();
             if (key != null) {
                 section.add(
                         each.guard(),
@@ -117,11 +117,11 @@ final class StreamBlock {
                         "set-var-fmt(txn.hash_key)",
                         text.format(key));
             }
-            String backend = backends.use(upstream, treatment);
+            String backend = backends.use(upstream, settings);
             section.add(
                     each.guard(),
                     at,
-                    each.guard().equals(Guard.ALWAYS) ? "default_backend" : "use_backend",
+                    each.guard().equals(RuleCondition.ALWAYS) ? "default_backend" : "use_backend",
                     backend);
         }
     }

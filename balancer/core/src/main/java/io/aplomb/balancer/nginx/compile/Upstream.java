@@ -1,8 +1,8 @@
 package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A group of servers: an {@code upstream} block, or a single server named by {@code proxy_pass}. @param servers the members @param balancing the complete HAProxy lines that select the algorithm @param hashKey the key of {@code hash} @param idleConnections idle connections kept per server ({@code keepalive}), 0 for none */
 record Upstream(
-        Word at,
+        ConfigToken at,
         String name,
         List<Member> servers,
         List<List<String>> balancing,
-        @Nullable Word hashKey,
+        @Nullable ConfigToken hashKey,
         int idleConnections) {
 
     private static final int DEFAULT_PORT = 80;
@@ -24,13 +24,13 @@ record Upstream(
     /** The sample that is hashed. A rule sets it from {@code hashKey}. */
     private static final String HASH_KEY = "var(txn.hash_key)";
 
-    private static final int MANY = 10_000_000;
+    private static final int MAX_COUNT = 10_000_000;
 
-    /** One server. @param words the tokens of its {@code server} line, starting at the name @param patience the passive health check options, ignored if it is the only server */
-    record Member(Word at, List<String> words, List<String> patience) {
+    /** One server. @param tokens the tokens of its {@code server} line, starting at the name @param failureOptions the passive health check options, ignored if it is the only server */
+    record Member(ConfigToken at, List<String> tokens, List<String> failureOptions) {
         Member {
-            words = List.copyOf(words);
-            patience = List.copyOf(patience);
+            tokens = List.copyOf(tokens);
+            failureOptions = List.copyOf(failureOptions);
         }
     }
 
@@ -40,7 +40,7 @@ record Upstream(
     }
 
     /** Returns an upstream for a single server named by {@code proxy_pass}. */
-    static Upstream of(Word at, String address) {
+    static Upstream of(ConfigToken at, String address) {
         return new Upstream(
                 at,
                 address,
@@ -50,11 +50,11 @@ record Upstream(
                 0);
     }
 
-    static Upstream read(Directive block, Findings findings) throws Refusal {
+    static Upstream read(Directive block, NginxDiagnostics findings) throws InvalidLineException {
         Set<String> names = new HashSet<>();
         List<Member> servers = new ArrayList<>();
         List<List<String>> balancing = new ArrayList<>();
-        Word hashKey = null;
+        ConfigToken hashKey = null;
         int idle = 0;
         for (Directive each : block.inside()) {
             switch (each.name().text()) {
@@ -67,7 +67,7 @@ record Upstream(
                     balancing.addAll(hash(each, findings));
                 }
                 case "keepalive" ->
-                        idle = Quantities.number(each.at(0), each.text(0), 1, MANY, findings);
+                        idle = Quantities.number(each.at(0), each.text(0), 1, MAX_COUNT, findings);
                 default -> {}
             }
         }
@@ -83,16 +83,16 @@ record Upstream(
     }
 
     /** Rejects backup servers with hash or random balancing, as nginx does. */
-    private static void refuseBackups(Directive block, Findings findings) throws Refusal {
+    private static void refuseBackups(Directive block, NginxDiagnostics findings) throws InvalidLineException {
         List<String> names = block.inside().stream().map(each -> each.name().text()).toList();
         if (names.stream().noneMatch(List.of("ip_hash", "hash", "random")::contains)) {
             return;
         }
         for (Directive each : block.inside()) {
-            for (Word word : each.arguments()) {
-                if (each.is("server") && word.is("backup")) {
+            for (ConfigToken token : each.arguments()) {
+                if (each.is("server") && token.is("backup")) {
                     throw findings.refuse(
-                            word, "this balancing method does not support backup servers", "remove 'backup'");
+                            token, "this balancing method does not support backup servers", "remove 'backup'");
                 }
             }
         }
@@ -102,9 +102,9 @@ record Upstream(
         return List.of("balance", directive.text(0).equals("two") ? "random(2)" : "random(1)");
     }
 
-    private static List<List<String>> hash(Directive directive, Findings findings) throws Refusal {
-        Word key = directive.at(0);
-        if (!Text.hasVariables(key.text())) {
+    private static List<List<String>> hash(Directive directive, NginxDiagnostics findings) throws InvalidLineException {
+        ConfigToken key = directive.at(0);
+        if (!Interpolator.hasVariables(key.text())) {
             throw findings.refuse(
                     key,
                     "a constant hash key sends all requests to one server",
@@ -116,34 +116,34 @@ record Upstream(
                 List.of("hash-type", consistent ? "ketama" : "memcached"));
     }
 
-    private static Member server(Directive line, Set<String> names, Findings findings)
-            throws Refusal {
-        Word at = line.at(0);
-        List<String> words = new ArrayList<>();
-        words.add(unique(at.text(), names));
-        words.add(address(at.text(), DEFAULT_PORT));
+    private static Member server(Directive line, Set<String> names, NginxDiagnostics findings)
+            throws InvalidLineException {
+        ConfigToken at = line.at(0);
+        List<String> tokens = new ArrayList<>();
+        tokens.add(unique(at.text(), names));
+        tokens.add(address(at.text(), DEFAULT_PORT));
         String fails = "1";
-        String rest = "10s";
-        for (Word word : line.arguments().subList(1, line.arguments().size())) {
-            int equals = word.text().indexOf('=');
-            String name = equals < 0 ? word.text() : word.text().substring(0, equals);
-            String value = word.text().substring(equals + 1);
+        String failTimeout = "10s";
+        for (ConfigToken token : line.arguments().subList(1, line.arguments().size())) {
+            int equals = token.text().indexOf('=');
+            String name = equals < 0 ? token.text() : token.text().substring(0, equals);
+            String value = token.text().substring(equals + 1);
             switch (name) {
                 case "weight" ->
-                        words.addAll(
-                                List.of("weight", number(word, value, 1, MAX_WEIGHT, findings)));
+                        tokens.addAll(
+                                List.of("weight", number(token, value, 1, MAX_WEIGHT, findings)));
                 case "max_conns" ->
-                        words.addAll(List.of("maxconn", number(word, value, 0, MANY, findings)));
-                case "backup" -> words.add("backup");
-                case "down" -> words.add("disabled");
-                case "max_fails" -> fails = number(word, value, 0, 1_000_000, findings);
+                        tokens.addAll(List.of("maxconn", number(token, value, 0, MAX_COUNT, findings)));
+                case "backup" -> tokens.add("backup");
+                case "down" -> tokens.add("disabled");
+                case "max_fails" -> fails = number(token, value, 0, 1_000_000, findings);
                 case "fail_timeout" -> {
-                    Word time = new Word(value, false, word.position(), word.width());
-                    rest = Quantities.timeMs(time, findings) + "ms";
+                    ConfigToken time = new ConfigToken(value, false, token.position(), token.width());
+                    failTimeout = Quantities.timeMs(time, findings) + "ms";
                 }
                 default ->
                         throw findings.unknown(
-                                word,
+                                token,
                                 "parameter of a server",
                                 name,
                                 List.of(
@@ -155,12 +155,12 @@ record Upstream(
                                         "down"));
             }
         }
-        return new Member(at, words, List.of("max-fails", fails, "fail-timeout", rest));
+        return new Member(at, tokens, List.of("max-fails", fails, "fail-timeout", failTimeout));
     }
 
-    private static String number(Word at, String text, int least, int most, Findings findings)
-            throws Refusal {
-        return Integer.toString(Quantities.number(at, text, least, most, findings));
+    private static String number(ConfigToken at, String text, int min, int max, NginxDiagnostics findings)
+            throws InvalidLineException {
+        return Integer.toString(Quantities.number(at, text, min, max, findings));
     }
 
     private static String unique(String address, Set<String> taken) {

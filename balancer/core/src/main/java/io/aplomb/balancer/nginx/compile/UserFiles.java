@@ -4,8 +4,8 @@ import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,14 +20,14 @@ final class UserFiles {
     /** The supported hashes: htpasswd's apr1, and crypt(3) MD5, SHA-2 and DES. */
     private static final Pattern HASH = Pattern.compile("\\$(?:apr1|[156])\\$.+|[./0-9A-Za-z]{13}");
 
-    private final String folder;
+    private final String directory;
     private final FileResolver files;
-    private final Findings findings;
+    private final NginxDiagnostics findings;
     private final Map<String, Section> lists = new LinkedHashMap<>();
 
-    /** Creates a translator. @param folder the configuration directory, the base of relative paths */
-    UserFiles(String folder, FileResolver files, Findings findings) {
-        this.folder = folder;
+    /** Creates a translator. @param directory the configuration directory, the base of relative paths */
+    UserFiles(String directory, FileResolver files, NginxDiagnostics findings) {
+        this.directory = directory;
         this.files = files;
         this.findings = findings;
     }
@@ -37,8 +37,8 @@ final class UserFiles {
     }
 
     /** Returns the name of the userlist for a file. */
-    String listOf(Word file) throws Refusal {
-        String path = file.text().startsWith("/") ? file.text() : folder + file.text();
+    String listOf(ConfigToken file) throws InvalidLineException {
+        String path = file.text().startsWith("/") ? file.text() : directory + file.text();
         Section list = lists.get(path);
         if (list == null) {
             list = read(file, path);
@@ -47,12 +47,12 @@ final class UserFiles {
         return list.name();
     }
 
-    private Section read(Word at, String path) throws Refusal {
+    private Section read(ConfigToken at, String path) throws InvalidLineException {
         SectionDraft list =
                 new SectionDraft(SectionKind.USERLIST, at, "users-" + (lists.size() + 1));
         String text =
                 switch (files.read(path)) {
-                    case FileResolver.Content.Octets(Bytes bytes) ->
+                    case FileResolver.Content.Data(Bytes bytes) ->
                             new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
                     case FileResolver.Content.Unreadable(String reason) ->
                             throw findings.refuse(
@@ -69,7 +69,7 @@ final class UserFiles {
         return list.build();
     }
 
-    private List<String> user(Word at, String name, String password) throws Refusal {
+    private List<String> user(ConfigToken at, String name, String password) throws InvalidLineException {
         if (password.startsWith(CLEAR)) {
             return List.of("user", name, "insecure-password", password.substring(CLEAR.length()));
         }

@@ -3,8 +3,8 @@ package io.aplomb.balancer.nginx.compile;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.nginx.syntax.Directive;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class Variables {
                     entry("ssl_client_i_dn", "ssl_c_i_dn(,0,rfc2253)"));
 
     /** Variables that a sample provides but that rules may change. */
-    private static final Map<String, String> REMEMBERED =
+    private static final Map<String, String> SAVED =
             Map.of(
                     "request_uri", "pathq",
                     "remote_user", "http_auth_user",
@@ -114,23 +114,23 @@ final class Variables {
                     "server_protocol",
                     List.of(List.of("HTTP/%[req.ver]")));
 
-    private final SectionDraft memory;
+    private final SectionDraft savingRules;
     private final List<String> phase;
-    private final Findings findings;
-    private final Set<String> remembered = new HashSet<>();
+    private final NginxDiagnostics findings;
+    private final Set<String> saved = new HashSet<>();
     private final Map<String, String> own = new HashMap<>();
     private final Map<String, Directive> maps;
-    private final Map<String, Runnable> offered = new HashMap<>();
+    private final Map<String, Runnable> lazy = new HashMap<>();
     private boolean underscores;
 
-    /** Creates a translator. @param memory receives the rules that save values @param phase the tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name of the variable that they define */
+    /** Creates a translator. @param savingRules receives the rules that save values @param phase the tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name of the variable that they define */
     Variables(
-            SectionDraft memory,
+            SectionDraft savingRules,
             List<String> phase,
             Map<String, Directive> maps,
-            Findings findings) {
+            NginxDiagnostics findings) {
         this.phase = phase;
-        this.memory = memory;
+        this.savingRules = savingRules;
         this.maps = maps;
         this.findings = findings;
     }
@@ -141,8 +141,8 @@ final class Variables {
     }
 
     /** Registers a variable whose rules, which set {@code txn.NAME}, are written on first use. */
-    void offer(String name, Runnable rules) {
-        offered.put(name, rules);
+    void registerLazy(String name, Runnable rules) {
+        lazy.put(name, rules);
     }
 
     /** Returns the {@code map} or {@code geo} block that defines a variable, if any. */
@@ -154,7 +154,7 @@ final class Variables {
     void noticeMapsOfTarget() {
         maps.forEach(
                 (name, map) -> {
-                    if (remembered.contains("map " + name)
+                    if (saved.contains("map " + name)
                             && OF_TARGET.matcher(map.text(0)).find()) {
                         findings.notice(
                                 map.at(0),
@@ -164,12 +164,12 @@ final class Variables {
     }
 
     /** Defines a variable assigned by {@code set}. */
-    void define(Word at, String name) throws Refusal {
+    void define(ConfigToken at, String name) throws InvalidLineException {
         if (own.containsKey(name)) {
             return;
         }
         if (PLAIN.containsKey(name)
-                || REMEMBERED.containsKey(name)
+                || SAVED.containsKey(name)
                 || COMPOSED.containsKey(name)
                 || name.equals("limit_rate")) {
             throw findings.refuse(
@@ -179,34 +179,34 @@ final class Variables {
         }
         // Until a 'set' runs, such a variable still has its value from the request.
         if (name.matches("(?:http|cookie|arg)_.+") && !maps.containsKey(name)) {
-            memory.add(at, "http-request", "set-var(" + place(name) + ")", sample(at, name));
+            savingRules.add(at, "http-request", "set-var(" + storageName(name) + ")", sample(at, name));
         }
-        own.put(name, "var(" + place(name) + ")");
+        own.put(name, "var(" + storageName(name) + ")");
     }
 
     /** Returns the HAProxy variable that stores a user-defined variable. */
-    static String place(String name) {
+    static String storageName(String name) {
         return "txn.set_" + name;
     }
 
     /** Returns the sample for a variable. @param at the token that uses it */
-    String sample(Word at, String name) throws Refusal {
+    String sample(ConfigToken at, String name) throws InvalidLineException {
         String defined = own.get(name);
         if (defined != null && !maps.containsKey(name)) {
             return defined;
         }
         Directive map = maps.get(name);
         if (map != null) {
-            String sample = "var(" + place(name) + ")";
-            if (remembered.add("map " + name)) {
-                new Maps(memory, phase, findings)
-                        .write(map, place(name), new Text(this, Map.of()), own.keySet());
+            String sample = "var(" + storageName(name) + ")";
+            if (saved.add("map " + name)) {
+                new Maps(savingRules, phase, findings)
+                        .write(map, storageName(name), new Interpolator(this, Map.of()), own.keySet());
             }
             return sample;
         }
-        Runnable rules = offered.get(name);
+        Runnable rules = lazy.get(name);
         if (rules != null) {
-            if (remembered.add(name)) {
+            if (saved.add(name)) {
                 rules.run();
             }
             return "var(txn." + name + ")";
@@ -215,8 +215,8 @@ final class Variables {
         if (plain != null) {
             return plain;
         }
-        if (REMEMBERED.containsKey(name)) {
-            return remember(at, name, REMEMBERED.get(name));
+        if (SAVED.containsKey(name)) {
+            return save(at, name, SAVED.get(name));
         }
         if (COMPOSED.containsKey(name)) {
             return compose(at, name);
@@ -226,7 +226,7 @@ final class Variables {
             return header(at, name, dashed.substring(5));
         }
         if (name.startsWith("cookie_")) {
-            return remember(
+            return save(
                     at,
                     name,
                     "req.fhdr_list(cookie),"
@@ -244,39 +244,39 @@ final class Variables {
     }
 
     /** Returns the sample for a variable in response rules, where the request may no longer be available. */
-    String afterwards(Word at, String name) throws Refusal {
+    String sampleForResponse(ConfigToken at, String name) throws InvalidLineException {
         for (String prefix : List.of("upstream_http_", "sent_http_")) {
             if (name.startsWith(prefix)) {
                 return "res.fhdr(" + name.substring(prefix.length()).replace('_', '-') + ")";
             }
         }
         String now = sample(at, name);
-        return now.startsWith("var(") ? now : remember(at, "kept_" + name, now);
+        return now.startsWith("var(") ? now : save(at, "kept_" + name, now);
     }
 
     private Set<String> known() {
         Set<String> all = new TreeSet<>();
         for (Set<String> names :
-                List.of(PLAIN.keySet(), REMEMBERED.keySet(), COMPOSED.keySet(), own.keySet())) {
+                List.of(PLAIN.keySet(), SAVED.keySet(), COMPOSED.keySet(), own.keySet())) {
             names.forEach(name -> all.add("$" + name));
         }
         return all;
     }
 
     /** Returns the sample for a request header. With {@code underscores_in_headers}, underscores also match dashes. */
-    private String header(Word at, String name, String field) {
-        boolean known = remembered.contains(name);
-        String sample = remember(at, name, "req.fhdr(" + field + ",1)");
+    private String header(ConfigToken at, String name, String field) {
+        boolean known = saved.contains(name);
+        String sample = save(at, name, "req.fhdr(" + field + ",1)");
         if (!known && underscores && field.contains("-")) {
             String other = "req.fhdr(" + field.replace('-', '_') + ",1)";
-            memory.add(at, "http-request", "set-var(txn." + name + ",ifnotset)", other);
+            savingRules.add(at, "http-request", "set-var(txn." + name + ",ifnotset)", other);
         }
         return sample;
     }
 
-    private String remember(Word at, String name, String sample) {
-        if (remembered.add(name)) {
-            memory.add(
+    private String save(ConfigToken at, String name, String sample) {
+        if (saved.add(name)) {
+            savingRules.add(
                     at,
                     Stream.concat(phase.stream(), Stream.of("set-var(txn." + name + ")", sample))
                             .toList());
@@ -284,12 +284,12 @@ final class Variables {
         return "var(txn." + name + ")";
     }
 
-    private String compose(Word at, String name) {
-        if (remembered.add(name)) {
+    private String compose(ConfigToken at, String name) {
+        if (saved.add(name)) {
             for (List<String> line : COMPOSED.getOrDefault(name, List.of())) {
-                List<String> words = new ArrayList<>(line);
-                words.addAll(0, List.of("http-request", "set-var-fmt(txn." + name + ")"));
-                memory.add(at, words);
+                List<String> tokens = new ArrayList<>(line);
+                tokens.addAll(0, List.of("http-request", "set-var-fmt(txn." + name + ")"));
+                savingRules.add(at, tokens);
             }
         }
         return "var(txn." + name + ")";

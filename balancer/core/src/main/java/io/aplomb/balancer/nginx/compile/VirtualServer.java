@@ -1,13 +1,13 @@
 package io.aplomb.balancer.nginx.compile;
 
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.Map;
 
 /** A {@code server} block in {@code http}. @param number a one-based number, unique in the configuration @param name its first name, which is the value of {@code $server_name} */
 record VirtualServer(
         int number,
-        Word at,
+        ConfigToken at,
         Level level,
         String name,
         List<HostName> names,
@@ -25,7 +25,7 @@ record VirtualServer(
         List<HostName> expressions =
                 names.stream().filter(each -> each.rank() == HostName.Rank.EXPRESSION).toList();
         return expressions.size() == 1
-                ? Captures.of("var(txn.host)", expressions.getFirst().words().getLast(), true)
+                ? RegexCaptures.of("var(txn.host)", expressions.getFirst().match().getLast(), true)
                 : Map.of();
     }
 

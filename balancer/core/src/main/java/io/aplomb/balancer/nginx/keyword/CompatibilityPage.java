@@ -95,11 +95,11 @@ public final class CompatibilityPage {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static String row(Rule rule) {
-        return "| `%s` | %s | %s |\n".formatted(rule.name(), places(rule.places()), rule.note());
+    private static String row(DirectiveSpec rule) {
+        return "| `%s` | %s | %s |\n".formatted(rule.name(), contexts(rule.contexts()), rule.note());
     }
 
-    private static String places(Set<Place> places) {
-        return places.stream().sorted().map(Place::title).collect(Collectors.joining(", "));
+    private static String contexts(Set<DirectiveContext> contexts) {
+        return contexts.stream().sorted().map(DirectiveContext::title).collect(Collectors.joining(", "));
     }
 }

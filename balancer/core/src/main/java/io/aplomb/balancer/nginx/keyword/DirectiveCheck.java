@@ -3,7 +3,7 @@ package io.aplomb.balancer.nginx.keyword;
 import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,52 +40,52 @@ public final class DirectiveCheck {
     /** Returns the directives that have an effect, and reports all others. */
     public static List<Directive> check(List<Directive> all, Diagnostics diagnostics) {
         // A conf.d file has http directives at the top level.
-        return new DirectiveCheck(diagnostics).check(all, EnumSet.of(Place.MAIN, Place.HTTP));
+        return new DirectiveCheck(diagnostics).check(all, EnumSet.of(DirectiveContext.MAIN, DirectiveContext.HTTP));
     }
 
-    private List<Directive> check(List<Directive> all, Set<Place> places) {
+    private List<Directive> check(List<Directive> all, Set<DirectiveContext> contexts) {
         List<Directive> effective = new ArrayList<>();
         for (Directive each : all) {
-            Optional<Rule> rule = rule(each, places);
+            Optional<DirectiveSpec> rule = rule(each, contexts);
             if (rule.isPresent() && isEffective(each, rule.get())) {
-                effective.add(inside(each, places));
+                effective.add(inside(each, contexts));
             }
         }
         return effective;
     }
 
-    private Directive inside(Directive directive, Set<Place> places) {
-        Set<Place> inner = Place.inside(directive.name().text(), places);
+    private Directive inside(Directive directive, Set<DirectiveContext> contexts) {
+        Set<DirectiveContext> inner = DirectiveContext.inside(directive.name().text(), contexts);
         return inner.isEmpty()
                 ? directive
                 : new Directive(
                         directive.name(), directive.arguments(), check(directive.inside(), inner));
     }
 
-    private Optional<Rule> rule(Directive directive, Set<Place> places) {
+    private Optional<DirectiveSpec> rule(Directive directive, Set<DirectiveContext> contexts) {
         String name = directive.name().text();
-        List<Rule> named =
+        List<DirectiveSpec> named =
                 DirectiveTable.ROWS.stream().filter(rule -> rule.name().equals(name)).toList();
-        Optional<Rule> found =
+        Optional<DirectiveSpec> found =
                 named.stream()
-                        .filter(rule -> rule.places().stream().anyMatch(places::contains))
+                        .filter(rule -> rule.contexts().stream().anyMatch(contexts::contains))
                         .findFirst();
         if (found.isPresent()) {
             return found;
         }
         if (named.isEmpty()) {
             String advice =
-                    Suggestions.nearest(name, namesIn(places))
-                            .map(near -> "did you mean '" + near + "'?")
+                    Suggestions.nearest(name, namesIn(contexts))
+                            .map(suggestion -> "did you mean '" + suggestion + "'?")
                             .orElse("docs/guides/migrating-from-nginx.md lists the known directives");
             error(directive.name(), "unknown directive '%s'".formatted(name), advice);
         } else {
             String where =
                     named.stream()
-                            .flatMap(rule -> rule.places().stream())
+                            .flatMap(rule -> rule.contexts().stream())
                             .distinct()
                             .sorted()
-                            .map(Place::title)
+                            .map(DirectiveContext::title)
                             .collect(Collectors.joining(", "));
             error(
                     directive.name(),
@@ -95,15 +95,15 @@ public final class DirectiveCheck {
         return Optional.empty();
     }
 
-    private static List<String> namesIn(Set<Place> places) {
+    private static List<String> namesIn(Set<DirectiveContext> contexts) {
         return DirectiveTable.ROWS.stream()
-                .filter(rule -> rule.places().stream().anyMatch(places::contains))
-                .map(Rule::name)
+                .filter(rule -> rule.contexts().stream().anyMatch(contexts::contains))
+                .map(DirectiveSpec::name)
                 .toList();
     }
 
-    private boolean isEffective(Directive directive, Rule rule) {
-        Word name = directive.name();
+    private boolean isEffective(Directive directive, DirectiveSpec rule) {
+        ConfigToken name = directive.name();
         switch (rule.status()) {
             case REFUSED -> {
                 error(name, "'%s' is not available".formatted(name.text()), rule.note());
@@ -119,11 +119,11 @@ public final class DirectiveCheck {
             case HONOURED, OBSOLETE -> {}
         }
         int count = directive.arguments().size();
-        if (count < rule.least() || count > rule.most()) {
+        if (count < rule.minArguments() || count > rule.maxArguments()) {
             error(
                     name,
                     "'%s' has %d arguments".formatted(name.text(), count),
-                    "it takes " + wanted(rule));
+                    "it takes " + expectedCount(rule));
             return false;
         }
         if (SWITCHES.contains(name.text()) && !directive.text(0).matches("(?i)on|off")) {
@@ -141,26 +141,26 @@ public final class DirectiveCheck {
         return true;
     }
 
-    private static boolean isBlock(Rule rule) {
+    private static boolean isBlock(DirectiveSpec rule) {
         return switch (rule.name()) {
             case "events", "http", "stream", "upstream", "location", "if", "map", "geo" -> true;
             case "server" ->
-                    !rule.places().contains(Place.UPSTREAM)
-                            && !rule.places().contains(Place.STREAM_UPSTREAM);
+                    !rule.contexts().contains(DirectiveContext.UPSTREAM)
+                            && !rule.contexts().contains(DirectiveContext.STREAM_UPSTREAM);
             default -> false;
         };
     }
 
-    private static String wanted(Rule rule) {
-        if (rule.most() == Integer.MAX_VALUE) {
-            return rule.least() + " or more";
+    private static String expectedCount(DirectiveSpec rule) {
+        if (rule.maxArguments() == Integer.MAX_VALUE) {
+            return rule.minArguments() + " or more";
         }
-        return rule.least() == rule.most()
-                ? Integer.toString(rule.least())
-                : rule.least() + " to " + rule.most();
+        return rule.minArguments() == rule.maxArguments()
+                ? Integer.toString(rule.minArguments())
+                : rule.minArguments() + " to " + rule.maxArguments();
     }
 
-    private void error(Word at, String message, String advice) {
+    private void error(ConfigToken at, String message, String advice) {
         diagnostics.error(at.position(), at.width(), message, advice);
     }
 }

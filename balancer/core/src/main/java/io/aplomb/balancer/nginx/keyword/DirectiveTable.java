@@ -13,11 +13,11 @@ final class DirectiveTable {
 
     private static final String RESOURCE = "directives.tsv";
     private static final int COLUMNS = 5;
-    static final List<Rule> ROWS = read();
+    static final List<DirectiveSpec> ROWS = read();
 
     private DirectiveTable() {}
 
-    private static List<Rule> read() {
+    private static List<DirectiveSpec> read() {
         try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
             String text =
                     new String(Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
@@ -31,17 +31,17 @@ final class DirectiveTable {
     }
 
     /** Parses a row. The argument count has the form {@code 1}, {@code 1-2} or {@code 1+}. */
-    private static Rule row(String line) {
+    private static DirectiveSpec row(String line) {
         List<String> cells = List.of(line.split("\t", -1));
         Check.argument(cells.size() == COLUMNS, "5 columns expected: " + line);
         String count = cells.get(2);
-        int least = count.charAt(0) - '0';
-        int most = count.endsWith("+") ? Integer.MAX_VALUE : count.charAt(count.length() - 1) - '0';
-        return new Rule(
-                Place.of(cells.get(0)),
+        int min = count.charAt(0) - '0';
+        int max = count.endsWith("+") ? Integer.MAX_VALUE : count.charAt(count.length() - 1) - '0';
+        return new DirectiveSpec(
+                DirectiveContext.of(cells.get(0)),
                 cells.get(1),
-                least,
-                most,
+                min,
+                max,
                 Status.valueOf(cells.get(3)),
                 cells.get(4).equals("-") ? "" : cells.get(4));
     }

@@ -4,7 +4,7 @@ import io.aplomb.balancer.haproxy.compile.FileResolver.Content;
 import io.aplomb.balancer.nginx.NginxFiles;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -58,32 +58,32 @@ public final class ConfigReader {
         /** Parses up to the end of the block. @param opening the opening brace, or null for a file */
         List<Directive> read(Token.@Nullable Mark opening, int depth) {
             List<Directive> found = new ArrayList<>();
-            List<Word> words = new ArrayList<>();
+            List<ConfigToken> pending = new ArrayList<>();
             while (tokens.hasNext()) {
                 switch (tokens.next()) {
-                    case Token.Text(Word word) -> words.add(word);
+                    case Token.Text(ConfigToken token) -> pending.add(token);
                     case Token.Mark mark when mark.character() == '}' -> {
-                        unfinished(words);
+                        unfinished(pending);
                         if (opening != null) {
                             return found;
                         }
                         error(mark.position(), "this brace has no matching '{'", "remove it");
                     }
                     case Token.Mark mark -> {
-                        add(List.copyOf(words), mark, depth, found);
-                        words.clear();
+                        add(List.copyOf(pending), mark, depth, found);
+                        pending.clear();
                     }
                 }
             }
-            unfinished(words);
+            unfinished(pending);
             if (opening != null) {
                 error(opening.position(), "this brace is never closed", "add }");
             }
             return found;
         }
 
-        private void add(List<Word> words, Token.Mark end, int depth, List<Directive> found) {
-            if (words.isEmpty()) {
+        private void add(List<ConfigToken> pending, Token.Mark end, int depth, List<Directive> found) {
+            if (pending.isEmpty()) {
                 error(
                         end.position(),
                         "unexpected '%s'".formatted(end.character()),
@@ -93,8 +93,8 @@ public final class ConfigReader {
                 }
                 return;
             }
-            Word name = words.getFirst();
-            List<Word> arguments = words.subList(1, words.size());
+            ConfigToken name = pending.getFirst();
+            List<ConfigToken> arguments = pending.subList(1, pending.size());
             if (end.character() == ';') {
                 Directive directive = new Directive(name, arguments, null);
                 if (directive.is("include") && arguments.size() == 1) {
@@ -121,17 +121,17 @@ public final class ConfigReader {
             }
         }
 
-        private void include(Word path, int depth, List<Directive> found) {
+        private void include(ConfigToken path, int depth, List<Directive> found) {
             String pattern = path.text().startsWith("/") ? path.text() : directory + path.text();
-            boolean many = pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
-            for (String file : many ? files.matching(pattern) : List.of(pattern)) {
+            boolean isGlob = pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
+            for (String file : isGlob ? files.matching(pattern) : List.of(pattern)) {
                 if (++opened > MAX_FILES || depth >= MAX_DEPTH) {
                     error(path.position(), "too many includes", "does a file include itself?");
                     return;
                 }
                 switch (files.read(file)) {
-                    case Content.Octets(var octets) -> {
-                        String text = new String(octets.toArray(), StandardCharsets.ISO_8859_1);
+                    case Content.Data(var bytes) -> {
+                        String text = new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
                         found.addAll(ConfigReader.this.read(file, text, directory, depth + 1));
                     }
                     case Content.Unreadable(String reason) ->
@@ -140,15 +140,15 @@ public final class ConfigReader {
             }
         }
 
-        private void unfinished(List<Word> words) {
-            if (!words.isEmpty()) {
-                Word last = words.getLast();
+        private void unfinished(List<ConfigToken> pending) {
+            if (!pending.isEmpty()) {
+                ConfigToken last = pending.getLast();
                 diagnostics.error(
                         last.position(),
                         last.width(),
-                        "'%s' is not terminated".formatted(words.getFirst().text()),
+                        "'%s' is not terminated".formatted(pending.getFirst().text()),
                         "add a semicolon");
-                words.clear();
+                pending.clear();
             }
         }
 

@@ -1,11 +1,11 @@
 package io.aplomb.balancer.nginx.syntax;
 
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One directive: a name, its arguments and an optional block. @param block null for a directive that ends with a semicolon */
-public record Directive(Word name, List<Word> arguments, @Nullable List<Directive> block) {
+public record Directive(ConfigToken name, List<ConfigToken> arguments, @Nullable List<Directive> block) {
 
     public Directive {
         arguments = List.copyOf(arguments);
@@ -28,7 +28,7 @@ public record Directive(Word name, List<Word> arguments, @Nullable List<Directiv
     }
 
     /** Returns an argument or, if it is missing, the name, so that diagnostics always have a position. */
-    public Word at(int index) {
+    public ConfigToken at(int index) {
         return index < arguments.size() ? arguments.get(index) : name;
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.nginx.syntax;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 
 /** Lexical token of an nginx configuration. */
 sealed interface Token {
@@ -9,10 +9,10 @@ sealed interface Token {
     SourcePosition position();
 
     /** A name or an argument. */
-    record Text(Word word) implements Token {
+    record Text(ConfigToken value) implements Token {
         @Override
         public SourcePosition position() {
-            return word.position();
+            return value.position();
         }
     }
 

@@ -2,7 +2,7 @@ package io.aplomb.balancer.nginx.syntax;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,46 +52,46 @@ final class Tokenizer {
     }
 
     private void plain() {
-        SourcePosition begin = position();
+        SourcePosition startPosition = position();
         int start = at;
-        StringBuilder word = new StringBuilder();
+        StringBuilder current = new StringBuilder();
         while (at < text.length()) {
             char c = text.charAt(at);
             if (c == '$' && peek(1) == '{') {
-                word.append("${");
+                current.append("${");
                 next();
                 next();
             } else if (isBlank(c) || c == ';' || c == '{') {
                 break;
             } else if (c == '\\') {
-                escaped(word);
+                escaped(current);
             } else {
-                word.append(c);
+                current.append(c);
                 next();
             }
         }
-        add(word, false, begin, start);
+        add(current, false, startPosition, start);
     }
 
     private void quoted(char quote) {
-        SourcePosition begin = position();
+        SourcePosition startPosition = position();
         int start = at;
-        StringBuilder word = new StringBuilder();
+        StringBuilder current = new StringBuilder();
         next();
         while (at < text.length() && text.charAt(at) != quote) {
             if (text.charAt(at) == '\\') {
-                escaped(word);
+                escaped(current);
             } else {
-                word.append(text.charAt(at));
+                current.append(text.charAt(at));
                 next();
             }
         }
         if (at == text.length()) {
-            diagnostics.error(begin, 1, "this quote is not closed", "add " + quote);
+            diagnostics.error(startPosition, 1, "this quote is not closed", "add " + quote);
             return;
         }
         next();
-        add(word, true, begin, start);
+        add(current, true, startPosition, start);
         char after = peek(0);
         if (after != END && !isBlank(after) && ";{)".indexOf(after) < 0) {
             diagnostics.error(
@@ -103,15 +103,15 @@ final class Tokenizer {
     }
 
     /** Handles a backslash. It is kept, for regular expressions, unless it starts one of the known escapes. */
-    private void escaped(StringBuilder word) {
+    private void escaped(StringBuilder current) {
         char c = peek(1);
         switch (c) {
-            case '"', '\'', '\\' -> word.append(c);
-            case 't' -> word.append('\t');
-            case 'r' -> word.append('\r');
-            case 'n' -> word.append('\n');
-            case END -> word.append('\\');
-            default -> word.append('\\').append(c);
+            case '"', '\'', '\\' -> current.append(c);
+            case 't' -> current.append('\t');
+            case 'r' -> current.append('\r');
+            case 'n' -> current.append('\n');
+            case END -> current.append('\\');
+            default -> current.append('\\').append(c);
         }
         next();
         if (at < text.length()) {
@@ -119,9 +119,9 @@ final class Tokenizer {
         }
     }
 
-    private void add(StringBuilder word, boolean quoted, SourcePosition begin, int start) {
-        int width = line == begin.line() ? at - start : 1;
-        tokens.add(new Token.Text(new Word(word.toString(), quoted, begin, width)));
+    private void add(StringBuilder current, boolean quoted, SourcePosition startPosition, int start) {
+        int width = line == startPosition.line() ? at - start : 1;
+        tokens.add(new Token.Text(new ConfigToken(current.toString(), quoted, startPosition, width)));
     }
 
     private char peek(int ahead) {

@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.expr.FakeContext;
-import io.aplomb.balancer.expr.Word;
+import io.aplomb.balancer.expr.ExpressionToken;
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.SampleResources;
@@ -141,14 +141,14 @@ final class AclTest {
                 "req.payload(0,6) -m bin 0 | an even number of hex digit is expected",
                 "path -f hosts.lst -m beg | '-m' must only be specified before patterns and files",
             })
-    void criterion_wrong_saysWhy(String criterion, String message) {
+    void criterion_invalid_reportsReason(String criterion, String message) {
         Diagnostics out = new Diagnostics();
         assertThat(parse(criterion, out)).isNull();
         assertThat(out.all().stream().map(Diagnostic::message)).containsExactly(message);
     }
 
     @Test
-    void criterion_nearlyRightName_isSuggested() {
+    void criterion_misspelledName_getsSuggestion() {
         Diagnostics out = new Diagnostics();
         parse("pth /x", out);
         assertThat(out.render()).contains("did you mean 'path'?");
@@ -163,7 +163,7 @@ final class AclTest {
     }
 
     @Test
-    void payload_stillComing_isUndecided() {
+    void payload_incomplete_isUndecided() {
         FakeContext context = new FakeContext();
         context.inputIsFinal = false;
         context.requestPayload = new CopiedPayload(new byte[] {0x16, 3, 1}, false, -1);
@@ -184,13 +184,13 @@ final class AclTest {
 
     @Test
     void bigList_exactPrefixAndNetwork_areFound() {
-        List<Word> words = new ArrayList<>(words("path_beg"));
+        List<ExpressionToken> tokens = new ArrayList<>(tokens("path_beg"));
         for (int i = 0; i < 50_000; i++) {
-            words.addAll(words("/p" + i + "/"));
+            tokens.addAll(tokens("/p" + i + "/"));
         }
-        words.addAll(words("/images/png"));
+        tokens.addAll(tokens("/images/png"));
         Diagnostics out = new Diagnostics();
-        Criterion criterion = parser().parse(words, SourcePosition.ofFile("t"), out);
+        Criterion criterion = parser().parse(tokens, SourcePosition.ofFile("t"), out);
         assertThat(Check.present(criterion, "big").test(context())).isEqualTo(Outcome.HOLDS);
     }
 
@@ -214,20 +214,20 @@ final class AclTest {
     }
 
     private static @Nullable Criterion parse(String criterion, Diagnostics out) {
-        return parser().parse(words(criterion), SourcePosition.ofFile("test"), out);
+        return parser().parse(tokens(criterion), SourcePosition.ofFile("test"), out);
     }
 
     private static AclParser parser() {
         return new AclParser(new SampleParser(RESOURCES));
     }
 
-    private static List<Word> words(String text) {
-        List<Word> words = new ArrayList<>();
+    private static List<ExpressionToken> tokens(String text) {
+        List<ExpressionToken> tokens = new ArrayList<>();
         int column = 1;
-        for (String word : text.strip().split(" +")) {
-            words.add(new Word(word, new SourcePosition("test", 1, column)));
-            column += word.length() + 1;
+        for (String token : text.strip().split(" +")) {
+            tokens.add(new ExpressionToken(token, new SourcePosition("test", 1, column)));
+            column += token.length() + 1;
         }
-        return words;
+        return tokens;
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.expr.FakeContext;
-import io.aplomb.balancer.expr.Word;
+import io.aplomb.balancer.expr.ExpressionToken;
 import io.aplomb.balancer.expr.parser.SampleParser;
 import io.aplomb.balancer.expr.pattern.SampleResources;
 import io.aplomb.base.Check;
@@ -71,14 +71,14 @@ final class ConditionTest {
                 "if; missing condition",
                 "when TRUE; 'if' or 'unless' is expected",
             })
-    void condition_wrong_saysWhy(String text, String message) {
+    void condition_invalid_reportsReason(String text, String message) {
         Diagnostics out = new Diagnostics();
         assertThat(parse(text, out)).isNull();
         assertThat(out.all().stream().map(Diagnostic::message)).containsExactly(message);
     }
 
     @Test
-    void condition_nearlyRightName_isSuggested() {
+    void condition_misspelledName_getsSuggestion() {
         Diagnostics out = new Diagnostics();
         parse("if METHGET", out);
         assertThat(out.render()).contains("did you mean 'METH_GET'?");
@@ -116,22 +116,22 @@ final class ConditionTest {
         AclTable table = new AclTable();
         declare(table, "local", "src 127.0.0.0/8");
         declare(table, "static", "path_beg /a");
-        return new ConditionParser(CRITERIA, table).parse(words(text), out);
+        return new ConditionParser(CRITERIA, table).parse(tokens(text), out);
     }
 
     private static void declare(AclTable table, String name, String criterion) {
         Criterion parsed =
-                CRITERIA.parse(words(criterion), SourcePosition.ofFile("test"), new Diagnostics());
+                CRITERIA.parse(tokens(criterion), SourcePosition.ofFile("test"), new Diagnostics());
         table.declare(name, Check.present(parsed, criterion));
     }
 
-    private static List<Word> words(String text) {
-        List<Word> words = new ArrayList<>();
+    private static List<ExpressionToken> tokens(String text) {
+        List<ExpressionToken> tokens = new ArrayList<>();
         int column = 1;
-        for (String word : text.strip().split(" +")) {
-            words.add(new Word(word, new SourcePosition("test", 1, column)));
-            column += word.length() + 1;
+        for (String token : text.strip().split(" +")) {
+            tokens.add(new ExpressionToken(token, new SourcePosition("test", 1, column)));
+            column += token.length() + 1;
         }
-        return words;
+        return tokens;
     }
 }

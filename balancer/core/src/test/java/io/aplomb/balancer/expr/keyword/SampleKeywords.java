@@ -43,7 +43,7 @@ public final class SampleKeywords {
     /** Returns the log format variables, without the percent sign. */
     public static NavigableSet<String> logVariables() {
         NavigableSet<String> names = new TreeSet<>();
-        Arrays.stream(LogVariable.values()).map(LogVariable::word).forEach(names::add);
+        Arrays.stream(LogVariable.values()).map(LogVariable::keyword).forEach(names::add);
         return names;
     }
 }

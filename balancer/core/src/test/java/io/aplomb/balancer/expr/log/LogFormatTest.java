@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the predefined formats, flags and errors (manual sections 8.2.1 to 8.2.6). */
 final class LogFormatTest {
 
-    private static final String[] FIGURES = {
+    private static final String[] LOG_FACTS = {
         "49928",
         "1795245098",
         "436",
@@ -45,7 +45,7 @@ final class LogFormatTest {
         context.client = new FakeConnection(49_928, 443, new FakeTls("srv.example", null, null));
         context.frontend = new FakeProxy("f", 2, true);
         context.requestLine = "GET /x HTTP/1.1";
-        context.log = GoldenFigures.of("https", FIGURES, null, "<NOSRV>");
+        context.log = GoldenLogFacts.of("https", LOG_FACTS, null, "<NOSRV>");
         assertThat(LogFormats.HTTPS.render(context))
                 .isEqualTo(
                         "127.0.0.1:49928 [21/Nov/2026:08:11:38.436] f~ f/<NOSRV> 0/-1/-1/-1/0 200"
@@ -55,7 +55,7 @@ final class LogFormatTest {
     }
 
     @Test
-    void readyMade_formats_areThoseOfTheManual() {
+    void predefinedFormats_matchTheManual() {
         assertThat(LogFormats.TCP.source())
                 .isEqualTo("%ci:%cp [%t] %ft %b/%s %Tw/%Tc/%Tt %B %ts %ac/%fc/%bc/%sc/%rc %sq/%bq");
         assertThat(LogFormats.HTTP.source())
@@ -97,7 +97,7 @@ final class LogFormatTest {
                 "%{+W}ci; unknown log-format flag '+W': expected Q, X, E or M",
                 "%[srcc]; unknown fetch method 'srcc'",
             })
-    void format_wrong_saysWhy(String text, String message) {
+    void format_invalid_reportsReason(String text, String message) {
         Diagnostics out = new Diagnostics();
         assertThat(parse(text, out)).isNull();
         assertThat(out.all().stream().map(Diagnostic::message)).containsExactly(message);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class LogLineGoldenTest {
 
     /** Number of columns before the formatted text: port, date, timers, bytes, status, counts and so on. */
-    private static final int FIGURES = 13;
+    private static final int DATA_COLUMNS = 13;
 
     private static final List<String> HTTP_FORMATS =
             Golden.cases("log-lines.golden").stream()
@@ -40,7 +40,7 @@ final class LogLineGoldenTest {
     @ParameterizedTest
     @MethodSource("lines")
     void logLine_sameStream_isTheSame(List<String> golden) {
-        String[] columns = golden.get(2).split("\\|", FIGURES + 1);
+        String[] columns = golden.get(2).split("\\|", DATA_COLUMNS + 1);
         Diagnostics out = new Diagnostics();
         LogFormat format =
                 new LogFormatParser(new SampleParser(SampleResources.NONE))
@@ -52,14 +52,14 @@ final class LogLineGoldenTest {
         assertThat(out.render()).isEmpty();
         FakeContext context = context(golden.getFirst(), golden.get(1), columns);
         assertThat(Check.present(format, "format").render(context))
-                .isEqualTo("|" + columns[FIGURES]);
+                .isEqualTo("|" + columns[DATA_COLUMNS]);
     }
 
     /** Each timer is available as a log variable and as a sample (manual 7.3.1, "Summary of timers"). */
     @Test
-    void figuresAsSamples_areThoseOfTheLine() {
+    void timerSamples_matchTheLogVariables() {
         List<String> golden = Golden.cases("log-lines.golden").getFirst();
-        String[] columns = golden.get(2).split("\\|", FIGURES + 1);
+        String[] columns = golden.get(2).split("\\|", DATA_COLUMNS + 1);
         FakeContext context = context(golden.getFirst(), golden.get(1), columns);
         assertThat(
                         render(
@@ -123,7 +123,7 @@ final class LogLineGoldenTest {
             context.backend = new FakeProxy(backend, 5, http);
             context.server = new FakeContext.FakeServer(server, 1);
         }
-        context.log = GoldenFigures.of(name, columns, backend, server);
+        context.log = GoldenLogFacts.of(name, columns, backend, server);
         return context;
     }
 

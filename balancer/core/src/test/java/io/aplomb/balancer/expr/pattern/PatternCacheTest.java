@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PatternCacheTest {
     @ParameterizedTest
     @CsvSource({"0, 4", "1, 3", "10000, 2"})
-    void find_sameTextsAgain_looksUpWhatHasNoRoom(int size, int expected) {
+    void find_repeatedTexts_searchesOnlyForUncachedOnes(int size, int expected) {
         PatternCache cache = new PatternCache();
         cache.resize(size);
         List<String> asked = new ArrayList<>();

@@ -24,7 +24,7 @@ final class PatternSetTest {
     private final PatternSets sets = new PatternSets(FILES::get);
 
     @Test
-    void remove_patternThatHidAnother_letsTheOtherBeFound() throws BadPatternException {
+    void remove_shadowingPattern_revealsTheOther() throws BadPatternException {
         PatternSet names = map("names");
         PatternView view = names.view(MatchMethod.STR, true, SampleType.STR);
         assertThat(found(view, Value.of("/a"))).isEqualTo("one");
@@ -43,25 +43,25 @@ final class PatternSetTest {
     @Test
     void everyMethod_addedAndRemoved_isSeenAtOnce() throws BadPatternException {
         for (MatchMethod method : MatchMethod.values()) {
-            if (method.compares() != SampleType.STR || method == MatchMethod.LEN) {
+            if (method.comparedType() != SampleType.STR || method == MatchMethod.LEN) {
                 continue;
             }
-            PatternSet set = sets.written("path", -1, SourcePosition.ofFile("t"));
+            PatternSet set = sets.inline("path", -1, SourcePosition.ofFile("t"));
             PatternView view = set.view(method, false, null);
-            assertThat(view.find(Value.of("abc"))).as(method.word()).isNull();
+            assertThat(view.find(Value.of("abc"))).as(method.keyword()).isNull();
             set.add("abc", null);
-            assertThat(view.find(Value.of("abc"))).as(method.word()).isNotNull();
+            assertThat(view.find(Value.of("abc"))).as(method.keyword()).isNotNull();
             assertThat(set.remove("abc")).isTrue();
-            assertThat(view.find(Value.of("abc"))).as(method.word()).isNull();
+            assertThat(view.find(Value.of("abc"))).as(method.keyword()).isNull();
         }
     }
 
     @Test
-    void change_thatOneUserCannotTake_changesNothing() throws BadPatternException {
+    void change_rejectedByOneView_changesNothing() throws BadPatternException {
         PatternSet names = map("names");
         assertThatThrownBy(() -> names.view(MatchMethod.STR, false, SampleType.SINT))
                 .hasMessage("'one' is not of type sint")
-                .extracting(wrong -> ((BadPatternException) wrong).line())
+                .extracting(invalid -> ((BadPatternException) invalid).line())
                 .isEqualTo(1);
         names.remove("/a");
         names.remove("/A");

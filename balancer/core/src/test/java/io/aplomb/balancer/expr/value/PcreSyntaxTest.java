@@ -51,7 +51,7 @@ class PcreSyntaxTest {
                 "[a",
                 ")"
             })
-    void compile_whatCannotBeHad_isRefused(String regex) {
+    void compile_unsupportedConstruct_isRejected(String regex) {
         assertThatThrownBy(() -> Regexes.compile(regex, false))
                 .isInstanceOf(PatternSyntaxException.class);
     }

@@ -6,7 +6,7 @@ import io.aplomb.balancer.haproxy.compile.FileResolver.Content;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Diagnostic;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class DocumentExamplesTest {
     }
 
     private static List<ConfigSource> examples() throws IOException {
-        Path root = ProjectFolder.root();
+        Path root = ProjectDirectory.root();
         List<ConfigSource> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(root.resolve("docs"))) {
             for (Path page : paths.filter(path -> path.toString().endsWith(".md")).toList()) {
@@ -63,11 +63,11 @@ class DocumentExamplesTest {
                 end++;
             }
             String text = String.join("\n", lines.subList(start + 1, end)) + "\n";
-            byte[] octets = text.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             found.add(
                     new ConfigSource(
                             page + " line " + (start + 1),
-                            new String(octets, StandardCharsets.ISO_8859_1)));
+                            new String(bytes, StandardCharsets.ISO_8859_1)));
             start = end;
         }
     }
@@ -83,9 +83,9 @@ class DocumentExamplesTest {
         @Override
         public Content read(String path) {
             if (path.endsWith(".servers")) {
-                return new Content.Octets(Bytes.ofUtf8("server a 192.0.2.1:80\n"));
+                return new Content.Data(Bytes.ofUtf8("server a 192.0.2.1:80\n"));
             }
-            return new Content.Octets(
+            return new Content.Data(
                     Bytes.ofUtf8(
                             path.endsWith(".http")
                                     ? "HTTP/1.0 503 Busy\r\n\r\n"

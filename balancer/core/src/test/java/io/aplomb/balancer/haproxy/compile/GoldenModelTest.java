@@ -45,7 +45,7 @@ class GoldenModelTest {
 
     @ParameterizedTest
     @MethodSource("configurations")
-    void load_configuration_saysAndGivesWhatIsExpected(Path file) throws IOException {
+    void load_configuration_matchesGoldenFile(Path file) throws IOException {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         LoadResult result =
                 HaproxyConfig.load(
@@ -53,17 +53,17 @@ class GoldenModelTest {
                         Map.of(),
                         FILES,
                         LoadOptions.forHost("lb1"));
-        StringBuilder said = new StringBuilder();
+        StringBuilder actual = new StringBuilder();
         for (Diagnostic diagnostic : result.diagnostics()) {
-            said.append(diagnostic.render()).append('\n');
+            actual.append(diagnostic.render()).append('\n');
         }
         ProxyConfig config = result.config();
-        said.append("-- model\n").append(config == null ? "none\n" : dump(config));
+        actual.append("-- model\n").append(config == null ? "none\n" : dump(config));
         Path expected = file.resolveSibling(file.getFileName() + ".expected");
         if (GoldenFiles.isRecording()) {
-            Files.writeString(expected, said.toString());
+            Files.writeString(expected, actual.toString());
         }
-        assertThat(said.toString()).isEqualTo(Files.readString(expected));
+        assertThat(actual.toString()).isEqualTo(Files.readString(expected));
     }
 
     /** Dumps the model without the environment variables, which differ between machines. */

@@ -19,7 +19,7 @@ class HandledKeywordsTest {
 
     @ParameterizedTest
     @MethodSource("scopes")
-    void keywordsOfScope_honouredInTheTable_haveHandlersAndTheOtherWayRound(Scope scope) {
+    void keywordsOfScope_honouredInTheTable_equalThoseWithHandlers(Scope scope) {
         Set<String> handled = HandledKeywords.all().getOrDefault(scope, Set.of());
 
         assertThat(new TreeSet<>(handled))

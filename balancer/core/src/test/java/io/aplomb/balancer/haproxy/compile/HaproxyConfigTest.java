@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.EndpointSpec;
-import io.aplomb.balancer.model.Holding;
+import io.aplomb.balancer.model.HoldLimits;
 import io.aplomb.balancer.model.LogRing;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
@@ -59,7 +59,7 @@ class HaproxyConfigTest {
     }
 
     @Test
-    void load_defaultPath_saysWhereRelativeFilesAre() {
+    void load_defaultPath_resolvesRelativeFiles() {
         String text =
                 """
                 global
@@ -119,7 +119,7 @@ class HaproxyConfigTest {
         assertThat(config.proxies())
                 .extracting(proxy -> Check.present(proxy.backend(), "backend").hold())
                 .containsExactly(
-                        new Holding(30_000, 10_000, 64 << 20), new Holding(60_000, 5, 1_024), null);
+                        new HoldLimits(30_000, 10_000, 64 << 20), new HoldLimits(60_000, 5, 1_024), null);
     }
 
     @Test
@@ -170,7 +170,7 @@ class HaproxyConfigTest {
     }
 
     @Test
-    void load_remotePeerWithoutPort_isOneThatCalls() {
+    void load_remotePeerWithoutPort_isInboundOnly() {
         String text = "peers p\n peer lb1 :1024\n peer lb2 192.0.2.2\nlisten f\n bind :80\n";
 
         assertThat(load(text).config()).isNotNull();

@@ -16,6 +16,6 @@ record MemoryFiles(Map<String, String> contents) implements FileResolver {
         String text = contents.get(path);
         return text == null
                 ? new Content.Unreadable("No such file or directory")
-                : new Content.Octets(Bytes.ofUtf8(text));
+                : new Content.Data(Bytes.ofUtf8(text));
     }
 }

@@ -20,8 +20,8 @@ final class RelativeFilesTest {
                     });
 
     @Test
-    void name_inOctetsOfUtf8_isFoundInADirectoryThatTheSystemNamed() {
-        files.beginAt("/été");
+    void name_utf8ByteString_isFoundInUnicodeDirectory() {
+        files.setBaseDirectory("/été");
 
         assertThat(files.kind("cl\303\251")).isEqualTo(FileResolver.Kind.FILE);
     }

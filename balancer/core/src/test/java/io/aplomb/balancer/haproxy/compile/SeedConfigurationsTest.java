@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class SeedConfigurationsTest {
 
     /** Resolver in which all certificates and error files exist, as on the authors' machines. */
-    private enum AllThere implements FileResolver {
+    private enum AllFilesExist implements FileResolver {
         INSTANCE;
 
         @Override
@@ -32,7 +32,7 @@ class SeedConfigurationsTest {
 
         @Override
         public Content read(String path) {
-            return new Content.Octets(Bytes.ofUtf8("HTTP/1.0 503 Busy\r\n\r\n"));
+            return new Content.Data(Bytes.ofUtf8("HTTP/1.0 503 Busy\r\n\r\n"));
         }
     }
 
@@ -70,7 +70,7 @@ class SeedConfigurationsTest {
 
     private static LoadResult load(String name) throws IOException {
         Path file =
-                ProjectFolder.root()
+                ProjectDirectory.root()
                         .resolveSibling("shared/seed-configs")
                         .resolve(name + ".haproxy.cfg");
         assumeTrue(Files.exists(file), "no " + file + " here");
@@ -78,7 +78,7 @@ class SeedConfigurationsTest {
         return HaproxyConfig.load(
                 List.of(new ConfigSource(name, text)),
                 Map.of(),
-                AllThere.INSTANCE,
+                AllFilesExist.INSTANCE,
                 LoadOptions.forHost("haproxy1"));
     }
 }

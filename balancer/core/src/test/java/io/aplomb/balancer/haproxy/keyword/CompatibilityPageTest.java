@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.keyword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.GoldenFiles;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 final class CompatibilityPageTest {
 
     @Test
-    void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/reference/compatibility.md");
+    void page_committed_matchesTheTable() throws IOException {
+        Path page = ProjectDirectory.root().resolve("docs/reference/compatibility.md");
         String generated = CompatibilityPage.render(KeywordTable.standard());
         if (GoldenFiles.isRecording()) {
             Files.createDirectories(page.resolveSibling(""));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,9 +13,9 @@ final class KeywordTableTest {
 
     private final KeywordTable table = KeywordTable.standard();
 
-    private static List<Word> words(String text) {
+    private static List<ConfigToken> tokens(String text) {
         return Stream.of(text.split(" "))
-                .map(word -> new Word(word, false, new SourcePosition("t", 1, 1), word.length()))
+                .map(token -> new ConfigToken(token, false, new SourcePosition("t", 1, 1), token.length()))
                 .toList();
     }
 
@@ -36,23 +36,23 @@ final class KeywordTableTest {
     }
 
     @Test
-    void match_severalWords_longestWins() {
+    void match_severalTokens_longestWins() {
         assertThat(match("capture request header x")).isEqualTo("capture request header");
         assertThat(match("option httplog clf")).isEqualTo("option httplog");
         assertThat(match("http-check set-var(check.x) int(1)")).isEqualTo("http-check set-var");
-        assertThat(table.match(Scope.PROXY, words("option nonsense"))).isEmpty();
-        assertThat(table.match(Scope.HTTP_REQUEST, words("set-var(txn.x)"))).isPresent();
+        assertThat(table.match(Scope.PROXY, tokens("option nonsense"))).isEmpty();
+        assertThat(table.match(Scope.HTTP_REQUEST, tokens("set-var(txn.x)"))).isPresent();
     }
 
     private String match(String text) {
-        return table.match(Scope.PROXY, words(text)).orElseThrow().name();
+        return table.match(Scope.PROXY, tokens(text)).orElseThrow().name();
     }
 
     @Test
     void nearest_mistypedFamily_isFound() {
-        assertThat(table.nearest(Scope.PROXY, words("option httplgo"))).contains("option httplog");
-        assertThat(table.nearest(Scope.PROXY, words("bnid :80"))).contains("bind");
-        assertThat(table.nearest(Scope.PROXY, words("timout client 1s")))
+        assertThat(table.nearest(Scope.PROXY, tokens("option httplgo"))).contains("option httplog");
+        assertThat(table.nearest(Scope.PROXY, tokens("bnid :80"))).contains("bind");
+        assertThat(table.nearest(Scope.PROXY, tokens("timout client 1s")))
                 .contains("timeout client");
     }
 

@@ -15,7 +15,7 @@ final class SampleRowsTest {
     private final KeywordTable table = KeywordTable.standard();
 
     @Test
-    void honouredRows_areWhatTheModuleKnows() {
+    void honouredRows_matchImplementedKeywords() {
         assertHonoured(Scope.FETCH, SampleKeywords.fetches());
         assertHonoured(Scope.CONVERTER, SampleKeywords.converters());
         assertHonoured(Scope.ACL_CRITERION, SampleKeywords.aclKeywords());

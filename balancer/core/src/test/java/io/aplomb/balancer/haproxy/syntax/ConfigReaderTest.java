@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void defaultsFor_withoutFrom_isTheLastInFrontEvenWhenNamed() {
+    void defaultsFor_withoutFrom_isLastPrecedingEvenIfNamed() {
         ConfigTree tree =
                 read(
                         "defaults\ndefaults b\nfrontend x\n",
@@ -67,7 +67,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void read_setenvInGlobal_countsFromTheNextLine() {
+    void read_setenvInGlobal_appliesFromTheNextLine() {
         ConfigTree tree =
                 read(
                         """
@@ -88,7 +88,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void read_mistakes_areAllReported() {
+    void read_errors_areAllReported() {
         read(
                 "bnid :80\nfrontend a/b\nlisten\nbackend x from nope\n.endif\n.foo\n.if 1\n bad \"q\nend");
         assertThat(diagnostics.all())
@@ -106,7 +106,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void read_accentsInFront_keepTheColumnOfWhatIsShown() {
+    void read_precedingAccents_keepDisplayedColumn() {
         byte[] utf8 = "global\n \"é\" bad\\xZ\n".getBytes(StandardCharsets.UTF_8);
         read(new String(utf8, StandardCharsets.ISO_8859_1));
         assertThat(diagnostics.all().getFirst().position()).hasToString("f0:2:9");
@@ -114,7 +114,7 @@ final class ConfigReaderTest {
     }
 
     @Test
-    void read_nulAndEmptyWords_areNamed() {
+    void read_nulAndEmptyTokens_areReported() {
         read("global\n a\u0000b\n maxconn \"$NONE\" 1\n");
         assertThat(diagnostics.render()).contains("stray NUL character").contains("empty argument");
     }
@@ -129,7 +129,7 @@ final class ConfigReaderTest {
 
     @Test
     void read_seedConfigurations_giveTreesWithoutErrors() throws IOException {
-        Path seeds = ProjectFolder.root().resolveSibling("shared/seed-configs");
+        Path seeds = ProjectDirectory.root().resolveSibling("shared/seed-configs");
         assumeThat(Files.isDirectory(seeds)).as("the seed configurations are not here").isTrue();
         try (Stream<Path> files = Files.list(seeds)) {
             for (Path file : files.filter(f -> f.toString().endsWith("haproxy.cfg")).toList()) {

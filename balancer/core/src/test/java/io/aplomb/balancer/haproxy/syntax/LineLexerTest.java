@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.syntax;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.haproxy.Golden;
-import io.aplomb.balancer.haproxy.syntax.LexedLine.Token;
+import io.aplomb.balancer.haproxy.syntax.LexedLine.RawToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class LineLexerTest {
 
     private record Case(String line, String expected) {}
 
-    static Stream<Case> words() {
+    static Stream<Case> texts() {
         return cases("syntax/words.golden", "word ");
     }
 
@@ -45,27 +45,27 @@ final class LineLexerTest {
 
     @ParameterizedTest
     @MethodSource("words")
-    void lex_lineTriedInHaproxy_givesTheSameWords(Case tried) {
-        List<String> words = new ArrayList<>();
-        for (Token token : lex(tried.line()).tokens()) {
+    void lex_lineTriedInHaproxy_givesTheSameTokens(Case tried) {
+        List<String> texts = new ArrayList<>();
+        for (RawToken token : lex(tried.line()).tokens()) {
             if (token.text().isEmpty()) {
                 break;
             }
-            words.add(escaped(token.text()));
+            texts.add(escaped(token.text()));
         }
-        assertThat(String.join("|", words)).isEqualTo(tried.expected());
+        assertThat(String.join("|", texts)).isEqualTo(tried.expected());
     }
 
     @ParameterizedTest
     @MethodSource("errors")
-    void lex_lineRefusedByHaproxy_isRefusedAtTheSamePlace(Case tried) {
+    void lex_lineRefusedByHaproxy_isRefusedAtTheSamePosition(Case tried) {
         LexedLine.LexError error = Objects.requireNonNull(lex(tried.line()).error());
         assertThat(error.index() + 1 + " " + error.message()).isEqualTo(tried.expected());
     }
 
-    private static String escaped(String octets) {
+    private static String escaped(String bytes) {
         StringBuilder out = new StringBuilder();
-        for (char c : octets.toCharArray()) {
+        for (char c : bytes.toCharArray()) {
             boolean plain = c > ' ' && c < 0x7f && c != '|' && c != '%';
             out.append(plain ? String.valueOf(c) : "%%%02x".formatted((int) c));
         }
@@ -73,33 +73,33 @@ final class LineLexerTest {
     }
 
     @Test
-    void lex_words_knowWhereTheyWereWritten() {
-        List<Token> tokens = lex("  bind  \"*:80\" a\\ b # x").tokens();
+    void lex_tokens_haveSourcePositions() {
+        List<RawToken> tokens = lex("  bind  \"*:80\" a\\ b # x").tokens();
         assertThat(tokens)
                 .containsExactly(
-                        new Token("bind", false, 2, 6),
-                        new Token("*:80", true, 8, 14),
-                        new Token("a b", false, 15, 19));
+                        new RawToken("bind", false, 2, 6),
+                        new RawToken("*:80", true, 8, 14),
+                        new RawToken("a b", false, 15, 19));
     }
 
     @Test
-    void lex_emptyWord_countsExceptAtTheEnd() {
+    void lex_emptyToken_isKeptExceptAtTheEnd() {
         assertThat(lex("a \"\" b \"\"").tokens())
-                .extracting(Token::text)
+                .extracting(RawToken::text)
                 .containsExactly("a", "", "b");
-        assertThat(lex("a \"\" ").tokens()).extracting(Token::text).containsExactly("a", "");
+        assertThat(lex("a \"\" ").tokens()).extracting(RawToken::text).containsExactly("a", "");
         assertThat(lex("\"\"").tokens()).isEmpty();
     }
 
     @Test
     void lex_carriageReturn_endsTheLine() {
-        assertThat(lex("a b\r").tokens()).extracting(Token::text).containsExactly("a", "b");
-        assertThat(lex("a b\rc").tokens()).extracting(Token::text).containsExactly("a", "b");
+        assertThat(lex("a b\r").tokens()).extracting(RawToken::text).containsExactly("a", "b");
+        assertThat(lex("a b\rc").tokens()).extracting(RawToken::text).containsExactly("a", "b");
         assertThat(lex("a \"b\r\"").error()).isNotNull();
     }
 
     @Test
-    void lex_moreThan64Words_isRefused() {
+    void lex_moreThan64Tokens_isRefused() {
         assertThat(lex("w ".repeat(64)).error()).isNull();
         assertThat(lex("w ".repeat(65)).error()).isNotNull();
     }

@@ -81,7 +81,7 @@ final class ValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[::1]:80", "::1:80", "ipv6@::1:80"})
-    void address_ipv6_isDividedAtTheLastColon(String text) throws InvalidValueException {
+    void address_ipv6_isSplitAtTheLastColon(String text) throws InvalidValueException {
         assertThat(AddressParser.parse(text, AddressParser.BIND).endpoint())
                 .isEqualTo(new EndpointSpec.Inet(IpAddress.LOOPBACK_V6, 80));
     }
@@ -119,12 +119,12 @@ final class ValuesTest {
     }
 
     @Test
-    void address_list_isDividedAtCommas() throws InvalidValueException {
+    void address_list_isSplitAtCommas() throws InvalidValueException {
         assertThat(AddressParser.parseList(":80,:81", AddressParser.BIND)).hasSize(2);
     }
 
     @Test
-    void placeholder_onlyWhatNobodyCanMean() {
+    void placeholder_neverMatchesValidAddresses() {
         Set<String> open =
                 Set.of("192.168.6.ABC:8989", "192.168.X.ABC:80", "10.0.0.x", "10.x.x.x/8");
         Set<String> meant =

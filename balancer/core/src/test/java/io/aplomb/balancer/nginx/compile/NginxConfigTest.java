@@ -84,12 +84,12 @@ class NginxConfigTest {
                     server { set $args a; }                      ! 1:14: error: $args cannot be set / choose another name; a query is changed by: rewrite ^(.*)$ $1?QUERY? break;
                     server { return 200 "a; }                    ! 1:21: error: this quote is not closed / add "
                     """)
-    void load_mistake_isToldWithPlaceAndAdvice(String text, String expected) {
+    void load_error_isReportedWithPositionAndAdvice(String text, String expected) {
         assertThat(errors(text)).contains(expected);
     }
 
     @Test
-    void load_mapOfAPathThatIsRewritten_isToldOf() {
+    void load_mapOfRewrittenPath_getsNotice() {
         String text = "map $uri $a { /b 1; } server { rewrite ^ /b; return 200 $a; }";
 
         assertThat(load(text, Map.of()).diagnostics())
@@ -97,7 +97,7 @@ class NginxConfigTest {
     }
 
     @Test
-    void load_includes_standInTheirPlace() {
+    void load_includes_areExpandedInline() {
         ProxyConfig config =
                 valid(
                         "events {} http { include conf.d/*.conf; }",
@@ -126,7 +126,7 @@ class NginxConfigTest {
     }
 
     @Test
-    void load_key_isLookedForWhereItIsSaidToBe() {
+    void load_key_isReadFromConfiguredPath() {
         Map<String, String> files = Map.of("/etc/nginx/certs/a.crt", "");
 
         ProxyConfig config = valid(secured("private/a.key"), files);
@@ -138,7 +138,7 @@ class NginxConfigTest {
                                         .map(TlsServer.Source::path)
                                         .toList())
                 .containsExactly(List.of("/etc/nginx/certs/a.crt"));
-        assertThat(config.global().tls().search().keyPlaces("/etc/nginx/certs/a.crt"))
+        assertThat(config.global().tls().search().keyPaths("/etc/nginx/certs/a.crt"))
                 .containsExactly("/etc/nginx/private/a.key");
     }
 
@@ -164,7 +164,7 @@ class NginxConfigTest {
         "large_client_header_buffers 4 8k, 33792",
         "proxy_buffer_size 1m, 65536"
     })
-    void load_sizeOfHeads_growsAsAskedUpToABound(String line, int bytes) {
+    void load_headSize_growsAsConfiguredUpToLimit(String line, int bytes) {
         ProxyConfig config = valid("server { %s; return 204; }".formatted(line), Map.of());
 
         assertThat(config.global().tuning().bufferSizeBytes()).isEqualTo(bytes);
@@ -183,7 +183,7 @@ class NginxConfigTest {
     }
 
     @Test
-    void load_singleFilesThatAreMissing_areNoMistake() {
+    void load_missingSingleFiles_areNotErrors() {
         String text =
                 """
                 server {
@@ -257,7 +257,7 @@ class NginxConfigTest {
     }
 
     @Test
-    void isLanguageOf_texts_tellsThemApart() {
+    void isLanguageOf_texts_distinguishesLanguages() {
         assertThat(NginxConfig.isLanguageOf(List.of(new ConfigSource("a", "server\n{\n}"))))
                 .isTrue();
         assertThat(NginxConfig.isLanguageOf(List.of(new ConfigSource("tp5.nginx.conf", ""))))

@@ -69,12 +69,12 @@ record SavedServer(
 
     /** Parses a line. @throws IllegalArgumentException if the line is malformed */
     static SavedServer parse(String line) {
-        Iterator<String> words = List.of(line.strip().split("\\s+", -1)).iterator();
+        Iterator<String> tokens = List.of(line.strip().split("\\s+", -1)).iterator();
         Map<Column, String> values = new EnumMap<>(Column.class);
         for (Column column : Column.values()) {
             Check.argument(
-                    words.hasNext() || column.compareTo(Column.SRVRECORD) > 0, "too few columns");
-            values.put(column, words.hasNext() ? words.next() : "-");
+                    tokens.hasNext() || column.compareTo(Column.SRVRECORD) > 0, "too few columns");
+            values.put(column, tokens.hasNext() ? tokens.next() : "-");
         }
         Row row = new Row(values);
         int admin = row.number(Column.ADMIN_STATE, Integer.MAX_VALUE);
@@ -127,10 +127,10 @@ record SavedServer(
             return new CheckTarget(ip == null ? null : new EndpointSpec.Inet(ip, 0), port(port));
         }
 
-        int number(Column column, int most) {
+        int number(Column column, int max) {
             String text = text(column);
             Check.argument(
-                    text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= most,
+                    text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= max,
                     "invalid srv_%s value '%s'"
                             .formatted(column.name().toLowerCase(Locale.ROOT), text));
             return Integer.parseInt(text);

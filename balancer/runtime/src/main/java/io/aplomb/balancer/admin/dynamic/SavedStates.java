@@ -46,20 +46,20 @@ public final class SavedStates {
             if (part == null || part.serverStateFile() == null || part.servers().isEmpty()) {
                 continue;
             }
-            states.take(
+            states.assign(
                     proxy.name(),
                     part,
                     files.computeIfAbsent(
                             part.serverStateFile(), path -> ofFile(config.parser(), path)));
-            List<BackendRuntime> former =
+            List<BackendRuntime> previous =
                     running.stream().filter(each -> each.name().equals(proxy.name())).toList();
-            states.take(proxy.name(), part, parse(proxy.name(), StateText.of(former, nowMs)));
-            former.forEach(backend -> states.findEdited(part, backend));
+            states.assign(proxy.name(), part, parse(proxy.name(), StateText.of(previous, nowMs)));
+            previous.forEach(backend -> states.findEdited(part, backend));
         }
         return states;
     }
 
-    private void take(String backend, BackendPart part, Map<String, SavedServer> known) {
+    private void assign(String backend, BackendPart part, Map<String, SavedServer> known) {
         for (Server server : part.servers()) {
             SavedServer saved = known.get(backend + "/" + server.name());
             if (saved != null) {
@@ -68,9 +68,9 @@ public final class SavedStates {
         }
     }
 
-    private void findEdited(BackendPart part, BackendRuntime former) {
+    private void findEdited(BackendPart part, BackendRuntime previous) {
         for (Server server : part.servers()) {
-            ServerRuntime before = former.server(server.name());
+            ServerRuntime before = previous.server(server.name());
             if (before != null && !targets(before.config()).equals(targets(server))) {
                 edited.add(server);
             }
@@ -106,8 +106,8 @@ public final class SavedStates {
             try {
                 SavedServer saved = SavedServer.parse(line);
                 all.put(saved.backend() + "/" + saved.name(), saved);
-            } catch (IllegalArgumentException wrong) {
-                LOG.warn("{}:{}: server state ignored: {}", file, i + 1, wrong.getMessage());
+            } catch (IllegalArgumentException malformed) {
+                LOG.warn("{}:{}: server state ignored: {}", file, i + 1, malformed.getMessage());
             }
         }
         return all;
@@ -153,11 +153,11 @@ public final class SavedStates {
             server.moveTo(new EndpointSpec.Inet(address, saved.port()));
         }
         if (server.backendRuntime().read(server, ServerHealth::check).enabled()) {
-            server.checkAt(saved.check().over(server.checkTarget()));
+            server.changeCheckTarget(saved.check().over(server.checkTarget()));
         }
         if (server.backendRuntime().read(server, ServerHealth::agent).enabled()) {
             AgentTarget agent = server.agentTarget();
-            server.askAgentAt(agent.at(saved.agent().over(agent.place())));
+            server.changeAgentTarget(agent.at(saved.agent().over(agent.location())));
         }
     }
 }

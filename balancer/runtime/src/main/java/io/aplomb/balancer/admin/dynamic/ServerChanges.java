@@ -31,10 +31,10 @@ public final class ServerChanges {
     private final RunningProxies proxies;
     private final HealthChecks checks;
     private final LoadedTlsContexts tls;
-    private final Surroundings around;
+    private final Context context;
 
     /** Operations that server changes need from the rest of the proxy. */
-    public interface Surroundings {
+    public interface Context {
         /** Resolves the initial address of a server with a host name, blocking meanwhile. Returns null if the server must wait for an address. */
         @Nullable EndpointSpec firstAddress(Server server) throws RefusedChangeException;
 
@@ -46,17 +46,17 @@ public final class ServerChanges {
     }
 
     /** A validated server whose installation cannot fail. If the address is null, the server waits for resolution. */
-    record Prepared(Server line, @Nullable EndpointSpec place) {}
+    record Prepared(Server line, @Nullable EndpointSpec address) {}
 
     public ServerChanges(
             RunningProxies proxies,
             HealthChecks checks,
             LoadedTlsContexts tls,
-            Surroundings around) {
+            Context context) {
         this.proxies = proxies;
         this.checks = checks;
         this.tls = tls;
-        this.around = around;
+        this.context = context;
     }
 
     /** Returns the proxies that this instance changes. */
@@ -64,8 +64,8 @@ public final class ServerChanges {
         return proxies;
     }
 
-    /** Adds a server in maintenance mode, with its checks disabled. @param words the name, address and parameters */
-    public void add(String backendName, List<String> words) throws RefusedChangeException {
+    /** Adds a server in maintenance mode, with its checks disabled. @param arguments the name, address and parameters */
+    public void add(String backendName, List<String> arguments) throws RefusedChangeException {
         synchronized (proxies) {
             BackendRuntime backend = backend(backendName);
             if (backend.part().hasFixedWeights()) {
@@ -73,7 +73,7 @@ public final class ServerChanges {
                         "Backend must use a dynamic load balancing to support dynamic servers.");
             }
             Set<Integer> ids = ids(backend);
-            Server line = proxies.config().parser().server(backendName, words, freeId(ids));
+            Server line = proxies.config().parser().server(backendName, arguments, freeId(ids));
             if (backend.server(line.name()) != null) {
                 throw new RefusedChangeException(
                         "Already exists a server with the same name in backend.\n");
@@ -126,7 +126,7 @@ public final class ServerChanges {
             tls.keepInUse(settings);
         }
         server.tls(on ? settings : null);
-        around.closeIdle(server);
+        context.closeIdle(server);
     }
 
     /** Implements {@code set server fqdn}. The server keeps its address until the new name resolves. */
@@ -145,7 +145,7 @@ public final class ServerChanges {
                     "invalid fqdn '%s' by 'stats socket command'\n".formatted(hostName));
         }
         server.hostName(hostName);
-        around.watchNames();
+        context.watchNames();
     }
 
     private BackendRuntime backend(String name) throws RefusedChangeException {
@@ -205,7 +205,7 @@ public final class ServerChanges {
         return new Prepared(
                 line,
                 line.endpoint() instanceof EndpointSpec.Host
-                        ? around.firstAddress(line)
+                        ? context.firstAddress(line)
                         : line.endpoint());
     }
 
@@ -227,16 +227,16 @@ public final class ServerChanges {
             throw new RefusedChangeException(
                     "unable to find required proxy '%s' for tracking.\n".formatted(backendName));
         }
-        ServerRuntime leader = proxies.server(backendName, name);
-        if (leader == null) {
+        ServerRuntime tracked = proxies.server(backendName, name);
+        if (tracked == null) {
             throw new RefusedChangeException(
                     "unable to find required server '%s' for tracking.\n".formatted(name));
         }
         String unable = "unable to use %s/%s for tracking as it ".formatted(backendName, name);
-        Server line = leader.config();
-        ServersFile file = leader.backendRuntime().part().serversFile();
+        Server line = tracked.config();
+        ServersFile file = tracked.backendRuntime().part().serversFile();
         // Dynamic servers may track only static ones, which rules out cycles.
-        if (leader.isDynamic() || (file != null && file.path().equals(line.position().file()))) {
+        if (tracked.isDynamic() || (file != null && file.path().equals(line.position().file()))) {
             throw new RefusedChangeException(unable + "is a dynamic server.\n");
         }
         if (!line.check().enabled() && line.check().agent() == null && line.track() == null) {
@@ -247,40 +247,40 @@ public final class ServerChanges {
 
     /** Activates a server, replacing any existing server of the same name. */
     void install(BackendRuntime backend, Prepared prepared, boolean byCommand) {
-        ServerRuntime former = backend.server(prepared.line().name());
+        ServerRuntime replaced = backend.server(prepared.line().name());
         ServerRuntime server = proxies.newServer(backend, prepared.line());
-        if (prepared.place() == null) {
-            var _ = backend.change(server, ServerHealth::beginUnresolved);
+        if (prepared.address() == null) {
+            var _ = backend.change(server, ServerHealth::initializeUnresolved);
         } else {
-            server.moveTo(prepared.place());
+            server.moveTo(prepared.address());
         }
         if (byCommand) {
             server.markDynamic();
-            var _ = backend.change(server, ServerHealth::beginAsAdded);
+            var _ = backend.change(server, ServerHealth::initializeAsAdded);
         }
-        checks.add(server, tls::checking);
+        checks.add(server, tls::forChecks);
         tls.serverAdded(server.config().anyTls());
         proxies.put(server);
         watchNameOf(server);
-        if (former != null) {
-            retire(former);
+        if (replaced != null) {
+            retire(replaced);
         }
     }
 
     /** Removes a server. Its active requests finish normally, and queued ones are redispatched. */
     void retire(ServerRuntime server) {
         checks.remove(server);
-        proxies.takeOut(server);
+        proxies.removeServer(server);
         tls.serverDeleted(server.config().anyTls());
         var _ = server.backendRuntime().change(server, health -> health.maintain(checks.nowMs()));
-        around.closeIdle(server);
+        context.closeIdle(server);
         watchNameOf(server);
     }
 
     private void watchNameOf(ServerRuntime server) {
         ServerName naming = server.config().naming();
         if (naming != null && naming.resolvers() != null) {
-            around.watchNames();
+            context.watchNames();
         }
     }
 }

@@ -32,9 +32,9 @@ public final class ServersFileWatch implements AutoCloseable {
     /** The active lines by server name. */
     private Map<String, String> lines;
 
-    private @Nullable String seen;
-    private @Nullable String judged;
-    private String complaint = "";
+    private @Nullable String lastRead;
+    private @Nullable String lastProcessed;
+    private String lastError = "";
 
     private ServersFileWatch(ServerChanges changes, BackendRuntime backend, ServersFile file) {
         this.changes = changes;
@@ -61,33 +61,33 @@ public final class ServersFileWatch implements AutoCloseable {
     private void watch() {
         try {
             while (!closed.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
-                look();
+                poll();
             }
-        } catch (InterruptedException ending) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() {
+    private void poll() {
         try {
             String text = parser.text(path);
-            boolean settled = text.equals(seen);
-            seen = text;
-            if (settled && !text.equals(judged)) {
-                judged = text;
-                complaint = "";
+            boolean stable = text.equals(lastRead);
+            lastRead = text;
+            if (stable && !text.equals(lastProcessed)) {
+                lastProcessed = text;
+                lastError = "";
                 synchronized (changes.proxies()) {
                     apply(read(text));
                 }
             }
         } catch (RefusedChangeException refused) {
-            if (!refused.reason().equals(complaint)) {
-                complaint = refused.reason();
+            if (!refused.reason().equals(lastError)) {
+                lastError = refused.reason();
                 LOG.warn(
                         "{} cannot be used, the servers of {} stay: {}",
                         path,
                         backend.name(),
-                        complaint.strip());
+                        lastError.strip());
             }
         }
     }
@@ -106,7 +106,7 @@ public final class ServersFileWatch implements AutoCloseable {
     private void apply(List<ServersFile.Entry> entries) throws RefusedChangeException {
         Map<String, String> next = new HashMap<>();
         Set<Integer> ids = new HashSet<>();
-        List<ServerChanges.Prepared> coming = new ArrayList<>();
+        List<ServerChanges.Prepared> added = new ArrayList<>();
         for (ServersFile.Entry entry : entries) {
             Server server = entry.server();
             boolean runs = backend.server(server.name()) != null;
@@ -118,24 +118,24 @@ public final class ServersFileWatch implements AutoCloseable {
                                 .formatted(server.position(), server.name()));
             }
             if (!runs || !entry.line().equals(lines.get(server.name()))) {
-                coming.add(changes.prepare(backend, server));
+                added.add(changes.prepare(backend, server));
             }
         }
-        List<ServerRuntime> going = new ArrayList<>();
+        List<ServerRuntime> removed = new ArrayList<>();
         for (ServerRuntime server : backend.servers()) {
             String line = lines.get(server.name());
             if (line != null && !line.equals(next.get(server.name()))) {
                 changes.checkUnreferenced(server);
                 if (!next.containsKey(server.name())) {
-                    going.add(server);
+                    removed.add(server);
                 }
             }
         }
         // Add before removing, so that the backend is never left without a server.
-        coming.forEach(server -> changes.install(backend, server, false));
-        going.forEach(changes::retire);
+        added.forEach(server -> changes.install(backend, server, false));
+        removed.forEach(changes::retire);
         if (!next.equals(lines)) {
-            LOG.info("{}: {} servers new or changed, {} gone", path, coming.size(), going.size());
+            LOG.info("{}: {} servers new or changed, {} gone", path, added.size(), removed.size());
         }
         lines = next;
     }

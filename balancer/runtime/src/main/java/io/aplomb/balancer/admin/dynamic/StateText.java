@@ -8,7 +8,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.CheckTarget;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.health.AdminMode;
-import io.aplomb.balancer.upstream.health.CheckFigures;
+import io.aplomb.balancer.upstream.health.CheckMetrics;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.base.net.IpAddress;
 import java.util.Collection;
@@ -54,8 +54,8 @@ public final class StateText {
 
     private static String state(
             BackendRuntime backend, ServerRuntime server, ServerHealth health, long nowMs) {
-        CheckFigures check = health.check();
-        CheckFigures agent = health.agent();
+        CheckMetrics check = health.check();
+        CheckMetrics agent = health.agent();
         CheckTarget checkAt = server.checkTarget();
         AgentTarget agentAt = server.agentTarget();
         Server config = server.config();
@@ -66,8 +66,8 @@ public final class StateText {
                                 server.id(),
                                 server.name(),
                                 address(server, health),
-                                operation(health),
-                                administration(server, health),
+                                operationalState(health),
+                                adminState(server, health),
                                 server.userWeight(),
                                 server.initialWeight(),
                                 since,
@@ -75,7 +75,7 @@ public final class StateText {
                                 check.resultNumber(),
                                 check.health(),
                                 check.stateBits()
-                                        | (isPausedForGood(server) ? CheckFigures.PAUSED : 0),
+                                        | (isPermanentlyPaused(server) ? CheckMetrics.PAUSED : 0),
                                 agent.stateBits(),
                                 bit(backend.config().idForced()),
                                 bit(config.idForced()),
@@ -84,7 +84,7 @@ public final class StateText {
                                         ? Integer.toUnsignedLong(server.portOffset())
                                         : server.port(),
                                 name(server, true),
-                                config.saysNoTls() && !server.tlsSwitched()
+                                config.explicitNoTls() && !server.tlsSwitched()
                                         ? -1
                                         : bit(server.tls() != null),
                                 checkAt.port(),
@@ -103,7 +103,7 @@ public final class StateText {
     }
 
     /** HAProxy marks the check of a {@code disabled} server as paused even if it has no check to resume. */
-    private static boolean isPausedForGood(ServerRuntime server) {
+    private static boolean isPermanentlyPaused(ServerRuntime server) {
         return server.config().disabled()
                 && !server.isDynamic()
                 && !server.config().check().enabled();
@@ -130,7 +130,7 @@ public final class StateText {
         };
     }
 
-    private static int operation(ServerHealth health) {
+    private static int operationalState(ServerHealth health) {
         if (health.inMaintenance()) {
             return 0;
         }
@@ -143,7 +143,7 @@ public final class StateText {
     }
 
     /** Returns the {@code srv_admin_state} bit mask (management guide 9.3). */
-    private static int administration(ServerRuntime server, ServerHealth health) {
+    private static int adminState(ServerRuntime server, ServerHealth health) {
         int bits = server.config().disabled() && !server.isDynamic() ? CONFIGURED_MAINT : 0;
         ServerName naming = server.config().naming();
         if (server.serviceHost() != null

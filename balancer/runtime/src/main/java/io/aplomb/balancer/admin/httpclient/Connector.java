@@ -40,7 +40,7 @@ public record Connector(HttpClientSettings settings) {
 
     /** Opens a plain TCP connection to the first address of the host that accepts it. */
     public Socket connect(URI target) throws IOException {
-        int usual = "https".equals(target.getScheme()) ? HTTPS_PORT : HTTP_PORT;
+        int defaultPort = "https".equals(target.getScheme()) ? HTTPS_PORT : HTTP_PORT;
         IOException last = new UnknownHostException("no address is known");
         for (InetAddress address :
                 inOrder(
@@ -50,7 +50,7 @@ public record Connector(HttpClientSettings settings) {
             try {
                 socket.connect(
                         new InetSocketAddress(
-                                address, target.getPort() < 0 ? usual : target.getPort()),
+                                address, target.getPort() < 0 ? defaultPort : target.getPort()),
                         CONNECT_MS);
                 return socket;
             } catch (IOException failure) {

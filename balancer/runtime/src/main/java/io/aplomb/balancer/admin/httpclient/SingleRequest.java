@@ -1,6 +1,6 @@
 package io.aplomb.balancer.admin.httpclient;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.HttpClientSettings;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.BodyReader;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Implementation of the {@code httpclient} command, which sends one blocking HTTP/1.1 request on a new connection. */
 public final class SingleRequest {
-    private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
-    private static final String REFUSAL = "Can't start the HTTP client";
-    private static final int PATIENCE_MS = 30_000;
+    private static final HeadLimits LIMITS = HeadLimits.DEFAULT.withDialect(Dialect.HAPROXY);
+    private static final String START_ERROR = "Can't start the HTTP client";
+    private static final int TIMEOUT_MS = 30_000;
 
     /** Limits the response size, since it is held entirely in memory. */
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
@@ -46,28 +46,28 @@ public final class SingleRequest {
 
     private SingleRequest() {}
 
-    /** Returns the response with its decoded body. On failure, returns the part received and an error message. @param words the method and the URI */
+    /** Returns the response with its decoded body. On failure, returns the part received and an error message. @param arguments the method and the URI */
     public static String run(
-            HttpClientSettings settings, List<String> words, @Nullable String body) {
-        if (words.size() < 2) {
-            return REFUSAL + ": not enough parameters.\n";
+            HttpClientSettings settings, List<String> arguments, @Nullable String body) {
+        if (arguments.size() < 2) {
+            return START_ERROR + ": not enough parameters.\n";
         }
         SingleRequest exchange = new SingleRequest();
         try {
-            URI uri = URI.create(words.get(1));
-            if (uri.getHost() == null || !words.get(1).matches("https?://.*")) {
-                return REFUSAL + ".\n";
+            URI uri = URI.create(arguments.get(1));
+            if (uri.getHost() == null || !arguments.get(1).matches("https?://.*")) {
+                return START_ERROR + ".\n";
             }
             exchange.perform(
-                    new Connector(settings), uri, exchange.encode(words.getFirst(), uri, body));
+                    new Connector(settings), uri, exchange.encode(arguments.getFirst(), uri, body));
         } catch (IllegalArgumentException malformed) {
-            return REFUSAL + ".\n";
+            return START_ERROR + ".\n";
         } catch (IOException | GeneralSecurityException failure) {
             exchange.text
                     .append(exchange.text.isEmpty() ? "" : "\n")
                     .append("The request failed: " + failure.getMessage() + "\n");
         }
-        return Octets.decodeUtf8(exchange.text.toString());
+        return ByteStrings.decodeUtf8(exchange.text.toString());
     }
 
     private byte[] encode(String method, URI uri, @Nullable String body) {
@@ -86,15 +86,15 @@ public final class SingleRequest {
         return ByteBufUtil.getBytes(out.writeBytes(content));
     }
 
-    private void perform(Connector connector, URI uri, byte[] octets)
+    private void perform(Connector connector, URI uri, byte[] bytes)
             throws IOException, GeneralSecurityException {
         try (Socket plain = connector.connect(uri)) {
-            plain.setSoTimeout(PATIENCE_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
             Socket socket =
                     uri.getScheme().equals("https")
                             ? secured(plain, uri.getHost(), connector)
                             : plain;
-            socket.getOutputStream().write(octets);
+            socket.getOutputStream().write(bytes);
             readHead(socket.getInputStream());
             readBody(socket.getInputStream());
         }
@@ -140,7 +140,7 @@ public final class SingleRequest {
     private void readBody(InputStream from) throws IOException {
         BodyKind framing = Framing.ofResponse(response, request.methodToken());
         BodyReader reader = new BodyReader();
-        reader.begin(framing, response.contentLength(), Compliance.RELAXED);
+        reader.start(framing, response.contentLength(), Compliance.RELAXED);
         int count;
         do {
             count = reader.nextData(in);
@@ -155,7 +155,7 @@ public final class SingleRequest {
     /** Reads more data. Returns false at end of stream. */
     private boolean readMore(InputStream from) throws IOException {
         if (!in.isWritable()
-                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > PATIENCE_MS) {
+                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > TIMEOUT_MS) {
             throw new IOException("the response is too long");
         }
         return in.writeBytes(from, Math.min(READ_BYTES, in.writableBytes())) >= 0;

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Receiver for syslog over UDP (RFC 5426), with one message per datagram. The socket is bound on construction and read after {@link #begin}. */
+/** Receiver for syslog over UDP (RFC 5426), with one message per datagram. The socket is bound on construction and read after {@link #start}. */
 final class DatagramInput implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramInput.class);
@@ -51,11 +51,11 @@ final class DatagramInput implements AutoCloseable {
     }
 
     /** Sets the consumer of messages, which receives them without line terminators. */
-    void giveTo(Consumer<String> receiver) {
+    void deliverTo(Consumer<String> receiver) {
         messages = receiver;
     }
 
-    void begin() {
+    void start() {
         Thread _ = Thread.ofPlatform().daemon().name("syslog-udp").start(this::run);
     }
 

@@ -9,7 +9,7 @@ record ForwardedLine(ReceivedLine received, int level, long arrivedUs) implement
     }
 
     @Override
-    public LogLine at(int other) {
+    public LogLine withLevel(int other) {
         return new ForwardedLine(received, other, arrivedUs);
     }
 }

@@ -25,15 +25,15 @@ public final class LogDispatcher implements AutoCloseable {
     private final Rings rings = new Rings();
     private volatile LogIdentity identity;
     private final Map<Destination, LogQueue> queues = new ConcurrentHashMap<>();
-    private final Map<Place, AtomicLong> sampled = new ConcurrentHashMap<>();
-    private final AtomicLong sentByFormer = new AtomicLong();
-    private final AtomicLong droppedByFormer = new AtomicLong();
+    private final Map<SamplingKey, AtomicLong> sampled = new ConcurrentHashMap<>();
+    private final AtomicLong sentByClosed = new AtomicLong();
+    private final AtomicLong droppedByClosed = new AtomicLong();
 
     /** Identifies one {@code log} line of one section. Sections sample independently, even if their lines are equal. */
-    private record Place(List<LogTarget> section, int index) {
+    private record SamplingKey(List<LogTarget> section, int index) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Place place && place.section == section && place.index == index;
+            return other instanceof SamplingKey position && position.section == section && position.index == index;
         }
 
         @Override
@@ -56,8 +56,8 @@ public final class LogDispatcher implements AutoCloseable {
             LogQueue queue = wanted.contains(known) ? null : queues.remove(known);
             if (queue != null) {
                 queue.close();
-                sentByFormer.addAndGet(queue.sent());
-                droppedByFormer.addAndGet(queue.dropped());
+                sentByClosed.addAndGet(queue.sent());
+                droppedByClosed.addAndGet(queue.dropped());
             }
         }
     }
@@ -125,7 +125,7 @@ public final class LogDispatcher implements AutoCloseable {
 
     /** Caps the severity of a line at the target's minimum level. */
     private static LogLine limited(LogLine line, int minLevel) {
-        return line.level() >= minLevel ? line : line.at(minLevel);
+        return line.level() >= minLevel ? line : line.withLevel(minLevel);
     }
 
     private boolean isSampled(List<LogTarget> targets, int index) {
@@ -134,10 +134,10 @@ public final class LogDispatcher implements AutoCloseable {
             return true;
         }
         AtomicLong counter =
-                sampled.computeIfAbsent(new Place(targets, index), _ -> new AtomicLong());
-        long place = counter.getAndIncrement() % sampling.size() + 1;
+                sampled.computeIfAbsent(new SamplingKey(targets, index), _ -> new AtomicLong());
+        long position = counter.getAndIncrement() % sampling.size() + 1;
         for (LogTarget.Sampling.Range range : sampling.ranges()) {
-            if (place >= range.first() && place <= range.last()) {
+            if (position >= range.first() && position <= range.last()) {
                 return true;
             }
         }
@@ -192,14 +192,14 @@ public final class LogDispatcher implements AutoCloseable {
 
     /** Returns the number of lines lost since startup because a queue was full or a target unreachable. */
     public long dropped() {
-        return droppedByFormer.get()
+        return droppedByClosed.get()
                 + queues.values().stream().mapToLong(LogQueue::dropped).sum()
-                + rings.figures().stream().mapToLong(Rings.Figures::dropped).sum();
+                + rings.metrics().stream().mapToLong(Rings.Metrics::dropped).sum();
     }
 
     /** Returns the number of lines passed to the operating system since startup. */
     public long sent() {
-        return sentByFormer.get() + queues.values().stream().mapToLong(LogQueue::sent).sum();
+        return sentByClosed.get() + queues.values().stream().mapToLong(LogQueue::sent).sum();
     }
 
     /** Flushes the queues, waiting up to a second per target, and closes them. */

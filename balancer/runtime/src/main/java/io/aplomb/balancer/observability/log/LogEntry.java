@@ -5,7 +5,7 @@ record LogEntry(int level, long wallUs, String tag, String structuredData, Strin
         implements LogLine {
 
     @Override
-    public LogLine at(int other) {
+    public LogLine withLevel(int other) {
         return new LogEntry(other, wallUs, tag, structuredData, message);
     }
 }

@@ -26,7 +26,7 @@ public final class LogIntake implements AutoCloseable {
     private Map<EndpointSpec, DatagramInput> open = Map.of();
 
     /** Sockets opened for a configuration that is not active yet. */
-    private Map<EndpointSpec, DatagramInput> opened = Map.of();
+    private Map<EndpointSpec, DatagramInput> prepared = Map.of();
 
     /** Creates the intake. @param wallUs supplies the time in microseconds since the epoch */
     public LogIntake(LogDispatcher logs, LongSupplier wallUs) {
@@ -40,7 +40,7 @@ public final class LogIntake implements AutoCloseable {
         for (LogForward section : sections) {
             Gauge senders = new Gauge();
             for (Bind bind : section.binds()) {
-                listen.accept(bind, new SyslogDoor(section, bind, tls, senders, receiver(section)));
+                listen.accept(bind, new SyslogAdmission(section, bind, tls, senders, receiver(section)));
             }
         }
     }
@@ -57,17 +57,17 @@ public final class LogIntake implements AutoCloseable {
         return received.sum();
     }
 
-    /** Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link #use} or {@link #giveUp}. @throws BindFailure for the first address that cannot be bound; the newly opened sockets are then closed */
+    /** Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link #use} or {@link #abort}. @throws BindFailure for the first address that cannot be bound; the newly opened sockets are then closed */
     public synchronized void prepare(List<LogForward> sections) throws BindFailure {
         Map<EndpointSpec, DatagramInput> next = new HashMap<>();
-        opened = next;
+        prepared = next;
         for (LogForward section : sections) {
             for (Bind bind : section.datagramBinds()) {
                 if (!open.containsKey(bind.endpoint()) && !next.containsKey(bind.endpoint())) {
                     try {
                         next.put(bind.endpoint(), new DatagramInput(bind.endpoint()));
                     } catch (IOException refused) {
-                        giveUp();
+                        abort();
                         throw Listeners.failure(bind, refused);
                     }
                 }
@@ -76,9 +76,9 @@ public final class LogIntake implements AutoCloseable {
     }
 
     /** Closes the sockets that {@link #prepare} opened. */
-    public synchronized void giveUp() {
-        opened.values().forEach(DatagramInput::close);
-        opened = Map.of();
+    public synchronized void abort() {
+        prepared.values().forEach(DatagramInput::close);
+        prepared = Map.of();
     }
 
     /** Activates the configuration that was passed to {@link #prepare}. */
@@ -87,15 +87,15 @@ public final class LogIntake implements AutoCloseable {
         for (LogForward section : sections) {
             for (Bind bind : section.datagramBinds()) {
                 DatagramInput kept = open.get(bind.endpoint());
-                DatagramInput input = kept == null ? opened.get(bind.endpoint()) : kept;
+                DatagramInput input = kept == null ? prepared.get(bind.endpoint()) : kept;
                 if (input != null) {
-                    input.giveTo(receiver(section));
+                    input.deliverTo(receiver(section));
                     next.put(bind.endpoint(), input);
                 }
             }
         }
-        opened.values().forEach(DatagramInput::begin);
-        opened = Map.of();
+        prepared.values().forEach(DatagramInput::start);
+        prepared = Map.of();
         open.forEach(
                 (endpoint, input) -> {
                     if (!next.containsKey(endpoint)) {
@@ -108,7 +108,7 @@ public final class LogIntake implements AutoCloseable {
     /** Closes all UDP sockets. */
     @Override
     public synchronized void close() {
-        giveUp();
+        abort();
         use(List.of());
     }
 }

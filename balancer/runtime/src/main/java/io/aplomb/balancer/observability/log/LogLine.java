@@ -10,5 +10,5 @@ sealed interface LogLine permits LogEntry, ForwardedLine {
     String message();
 
     /** Returns a copy with another severity. */
-    LogLine at(int level);
+    LogLine withLevel(int level);
 }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.log;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.LogTarget;
 import java.io.IOException;
 import java.util.Arrays;
@@ -90,13 +90,13 @@ final class LogQueue implements AutoCloseable {
 
     /** Encodes the line, truncated to the limit, and appends a line terminator that does not count towards it. */
     private static byte[] line(StringBuilder builder, int maxLength) {
-        byte[] octets = Octets.of(builder.append('\n').toString());
-        if (octets.length <= maxLength + 1) {
-            return octets;
+        byte[] bytes = ByteStrings.of(builder.append('\n').toString());
+        if (bytes.length <= maxLength + 1) {
+            return bytes;
         }
-        byte[] cut = Arrays.copyOf(octets, maxLength + 1);
-        cut[maxLength] = '\n';
-        return cut;
+        byte[] truncated = Arrays.copyOf(bytes, maxLength + 1);
+        truncated[maxLength] = '\n';
+        return truncated;
     }
 
     /** Flushes the queue, waiting up to a second, and stops the thread. */

@@ -24,23 +24,23 @@ final class LogTimes {
 
     /** Formats a time such as {@code Oct 5 14:10:11}. */
     String bsd(long wallUs, ZoneId zone) {
-        remember(wallUs, zone);
+        updateCache(wallUs, zone);
         return bsdText;
     }
 
     int year(long wallUs, ZoneId zone) {
-        remember(wallUs, zone);
+        updateCache(wallUs, zone);
         return year;
     }
 
     /** Appends a time such as {@code 2026-10-05T14:10:11.000123+02:00}. */
     void appendIso(StringBuilder out, long wallUs, ZoneId zone) {
-        remember(wallUs, zone);
+        updateCache(wallUs, zone);
         String micros = Long.toString(Math.floorMod(wallUs, US_PER_SECOND) + US_PER_SECOND);
         out.append(isoText).append('.').append(micros, 1, micros.length()).append(offsetText);
     }
 
-    private void remember(long wallUs, ZoneId zone) {
+    private void updateCache(long wallUs, ZoneId zone) {
         long epochSecond = Math.floorDiv(wallUs, US_PER_SECOND);
         if (epochSecond == second) {
             return;

@@ -89,11 +89,11 @@ record ReceivedLine(
                     whole,
                     number,
                     time(iso.group(1)),
-                    present(iso.group(2)),
-                    present(iso.group(3)),
-                    present(iso.group(4)),
-                    present(iso.group(5)),
-                    present(rest.substring(iso.end(), dataEnd)),
+                    nilToNull(iso.group(2)),
+                    nilToNull(iso.group(3)),
+                    nilToNull(iso.group(4)),
+                    nilToNull(iso.group(5)),
+                    nilToNull(rest.substring(iso.end(), dataEnd)),
                     rest.substring(Math.min(rest.length(), dataEnd + 1)));
         }
         Matcher bsd = BSD.matcher(rest);
@@ -113,8 +113,8 @@ record ReceivedLine(
     }
 
     /** Returns the end of the structured data at the given offset (RFC 5424 section 6.3), or -1 if it is malformed. Avoids a regular expression, whose stack depth would grow with the text length. */
-    private static int structuredDataEnd(String text, int begin) {
-        int at = begin;
+    private static int structuredDataEnd(String text, int start) {
+        int at = start;
         if (text.charAt(at) == '-') {
             at++;
         } else {
@@ -143,7 +143,7 @@ record ReceivedLine(
         return new ReceivedLine(whole, priority, null, null, null, null, null, null, message);
     }
 
-    private static @Nullable String present(String field) {
+    private static @Nullable String nilToNull(String field) {
         return field.equals("-") ? null : field;
     }
 

@@ -23,11 +23,11 @@ public final class RequestLog {
     }
 
     /** Handles the arrival of the response head (HTTP) or the server connection (TCP). With {@code logasap}, or a format that needs no later data, writes the line now, and {@link #ended} writes none. */
-    public void begun(Stream stream) {
+    public void established(Stream stream) {
         if (isEarly(stream)) {
-            stream.figures().early(true);
+            stream.metrics().early(true);
             write(stream);
-            stream.figures().loggedEarly();
+            stream.metrics().loggedEarly();
         }
     }
 
@@ -44,16 +44,16 @@ public final class RequestLog {
 
     /** Writes the line of a finished stream, unless it was written early. */
     public void ended(Stream stream) {
-        if (!stream.figures().early()) {
-            stream.figures().early(stream.frontendConfig().log().logAsap());
+        if (!stream.metrics().early()) {
+            stream.metrics().early(stream.frontendConfig().log().logAsap());
             write(stream);
         }
     }
 
-    /** Logs a connection that failed during its handshakes, using {@code error-log-format} or HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As in HAProxy, nothing is logged for a proxy without a log format. @param silence whether the client merely sent too little data */
-    public void connectionFailed(Stream stream, boolean silence) {
+    /** Logs a connection that failed during its handshakes, using {@code error-log-format} or HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As in HAProxy, nothing is logged for a proxy without a log format. @param noData whether the client merely sent too little data */
+    public void connectionFailed(Stream stream, boolean noData) {
         LogSettings settings = stream.frontendConfig().log();
-        if (!settings.targets().isEmpty() && !(silence && settings.dontLogNull())) {
+        if (!settings.targets().isEmpty() && !(noData && settings.dontLogNull())) {
             LogFormat configured = settings.errorFormat();
             if (configured == null && settings.format() == LogFormats.CONNECT) {
                 return;
@@ -85,13 +85,13 @@ public final class RequestLog {
         }
         boolean headless =
                 stream.requestHead() == null && stream.frontendConfig().mode() == Proxy.Mode.HTTP;
-        LogFormat ofErrors = headless ? settings.errorFormat() : null;
-        send(stream, settings, ofErrors == null ? settings.format() : ofErrors, level);
+        LogFormat errorFormat = headless ? settings.errorFormat() : null;
+        send(stream, settings, errorFormat == null ? settings.format() : errorFormat, level);
     }
 
     private void send(Stream stream, LogSettings settings, LogFormat format, int level) {
         stream.evaluateIn(stream.frontendConfig());
-        stream.figures().loggedAs(stream.frontendRuntime().logLines().getAndIncrement());
+        stream.metrics().loggedAs(stream.frontendRuntime().logLines().getAndIncrement());
         String data = render(settings.structuredData(), stream);
         dispatcher.log(settings, level, stream.wallClockUs(), data, render(format, stream));
     }
@@ -107,19 +107,19 @@ public final class RequestLog {
 
     /** Returns whether the client sent nothing, as a monitoring probe does. */
     private static boolean isNull(Stream stream) {
-        return stream.figures().bytesFromClient() == 0
-                && !stream.figures().isHeard()
+        return stream.metrics().bytesFromClient() == 0
+                && !stream.metrics().hasClientData()
                 && stream.requestHead() == null;
     }
 
     private static boolean failed(Stream stream) {
         Cause cause = stream.termination().cause();
         boolean normal = cause == Cause.NORMAL || cause == Cause.LOCAL;
-        boolean retried = cause == Cause.NORMAL && stream.figures().retries() > 0;
+        boolean retried = cause == Cause.NORMAL && stream.metrics().retries() > 0;
         boolean http = stream.frontendConfig().mode() == Proxy.Mode.HTTP;
-        return stream.figures().redispatched()
+        return stream.metrics().redispatched()
                 || !normal
                 || retried
-                || (http && stream.figures().status() >= FIRST_ERROR_STATUS);
+                || (http && stream.metrics().status() >= FIRST_ERROR_STATUS);
     }
 }

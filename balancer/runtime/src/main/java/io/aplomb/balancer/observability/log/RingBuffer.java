@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class RingBuffer {
 
     /** Bounds the time for which a reader blocks writers. */
-    private static final int MAX_LINES_A_READ = 1_024;
+    private static final int MAX_LINES_PER_READ = 1_024;
 
     private static final long NS_PER_MS = 1_000_000;
 
@@ -35,7 +35,7 @@ final class RingBuffer {
         }
         lines.add(line);
         usedBytes += line.length;
-        makeRoom();
+        evict();
         notifyAll();
     }
 
@@ -52,10 +52,10 @@ final class RingBuffer {
 
     synchronized void resize(int bytes) {
         sizeBytes = bytes;
-        makeRoom();
+        evict();
     }
 
-    private void makeRoom() {
+    private void evict() {
         while (usedBytes > sizeBytes) {
             usedBytes -= lines.remove().length;
             first++;
@@ -63,7 +63,7 @@ final class RingBuffer {
     }
 
     /** Returns the sequence number of the oldest line. */
-    synchronized long begin() {
+    synchronized long start() {
         return first;
     }
 
@@ -80,16 +80,16 @@ final class RingBuffer {
         for (long skipped = first; skipped < start && all.hasNext(); skipped++) {
             all.next();
         }
-        while (all.hasNext() && found.size() < MAX_LINES_A_READ) {
+        while (all.hasNext() && found.size() < MAX_LINES_PER_READ) {
             found.add(all.next());
         }
         return new Lines(found, start + found.size(), start - number);
     }
 
     /** Waits until the line with the sequence number exists or the timeout expires. */
-    synchronized void await(long number, long patienceMs) throws InterruptedException {
-        long deadline = System.nanoTime() + patienceMs * NS_PER_MS;
-        long leftMs = patienceMs;
+    synchronized void await(long number, long timeoutMs) throws InterruptedException {
+        long deadline = System.nanoTime() + timeoutMs * NS_PER_MS;
+        long leftMs = timeoutMs;
         while (end() <= number && leftMs > 0) {
             wait(leftMs);
             leftMs = (deadline - System.nanoTime()) / NS_PER_MS;

@@ -99,7 +99,7 @@ final class RingSender implements AutoCloseable {
                     buffer.await(next, POLL_MS);
                 }
             }
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -108,7 +108,7 @@ final class RingSender implements AutoCloseable {
     private void connect() {
         try {
             link.send(new byte[0]);
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             // Sending the first line retries the connection.
         }
     }
@@ -118,7 +118,7 @@ final class RingSender implements AutoCloseable {
             link.send(framed(lines.lines()));
             missed.addAndGet(lines.missed());
             next = lines.next();
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             Thread.sleep(RETRY_MS);
         }
     }
@@ -126,11 +126,11 @@ final class RingSender implements AutoCloseable {
     private byte[] framed(List<byte[]> lines) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (byte[] line : lines) {
-            if (receiver.octetCounting()) {
+            if (receiver.lengthPrefixed()) {
                 out.writeBytes((line.length + " ").getBytes(US_ASCII));
             }
             out.writeBytes(line);
-            if (!receiver.octetCounting()) {
+            if (!receiver.lengthPrefixed()) {
                 out.write('\n');
             }
         }

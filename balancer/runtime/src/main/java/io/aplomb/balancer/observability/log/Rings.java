@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** Registry of the process's log rings, which keep their contents across reloads. Thread-safe. */
 public final class Rings implements AutoCloseable {
 
-    private volatile Map<String, Live> live = Map.of();
+    private volatile Map<String, ActiveRing> active = Map.of();
 
     private volatile Contexts contexts = _ -> null;
 
-    private record Live(LogRing config, RingBuffer buffer, List<RingSender> senders) {}
+    private record ActiveRing(LogRing config, RingBuffer buffer, List<RingSender> senders) {}
 
     /** Supplies the TLS contexts for receivers configured with {@code ssl}. Must be thread-safe. */
     public interface Contexts {
@@ -28,34 +28,34 @@ public final class Rings implements AutoCloseable {
     /** Activates the rings of a configuration and closes all others. */
     public synchronized void use(List<LogRing> wanted, Contexts tls) {
         contexts = tls;
-        Map<String, Live> next = new LinkedHashMap<>();
+        Map<String, ActiveRing> next = new LinkedHashMap<>();
         for (LogRing ring : wanted) {
-            Live former = live.get(ring.name());
+            ActiveRing previous = active.get(ring.name());
             next.put(
                     ring.name(),
-                    former != null && former.config.equals(ring) ? former : started(ring, former));
+                    previous != null && previous.config.equals(ring) ? previous : startRing(ring, previous));
         }
-        live.forEach(
-                (name, former) -> {
-                    if (next.get(name) != former) {
-                        former.senders.forEach(RingSender::close);
+        active.forEach(
+                (name, previous) -> {
+                    if (next.get(name) != previous) {
+                        previous.senders.forEach(RingSender::close);
                     }
                     if (!next.containsKey(name)) {
-                        former.buffer.backWith(null);
+                        previous.buffer.backWith(null);
                     }
                 });
-        live = next;
+        active = next;
     }
 
-    private Live started(LogRing ring, @Nullable Live former) {
-        RingBuffer buffer = former == null ? new RingBuffer(ring.sizeBytes()) : former.buffer;
+    private ActiveRing startRing(LogRing ring, @Nullable ActiveRing previous) {
+        RingBuffer buffer = previous == null ? new RingBuffer(ring.sizeBytes()) : previous.buffer;
         buffer.resize(ring.sizeBytes());
         String file = ring.backingFile();
         buffer.backWith(file == null ? null : RingFile.create(file, ring.sizeBytes()));
         List<RingSender> senders = new ArrayList<>();
         for (LogRing.Receiver receiver : ring.receivers()) {
-            long from = buffer.begin();
-            for (RingSender sender : former == null ? List.<RingSender>of() : former.senders) {
+            long from = buffer.start();
+            for (RingSender sender : previous == null ? List.<RingSender>of() : previous.senders) {
                 if (sender.isFor(receiver.name())) {
                     sender.close();
                     from = sender.position();
@@ -66,27 +66,27 @@ public final class Rings implements AutoCloseable {
             sender.start();
             senders.add(sender);
         }
-        return new Live(ring, buffer, senders);
+        return new ActiveRing(ring, buffer, senders);
     }
 
     @Nullable LogRing config(String name) {
-        Live ring = live.get(name);
+        ActiveRing ring = active.get(name);
         return ring == null ? null : ring.config;
     }
 
     @Nullable RingBuffer buffer(String name) {
-        Live ring = live.get(name);
+        ActiveRing ring = active.get(name);
         return ring == null ? null : ring.buffer;
     }
 
     /** Metrics of one ring. @param dropped lines that receivers missed because they were slow or unreachable */
-    public record Figures(String name, long dropped, String description) {}
+    public record Metrics(String name, long dropped, String description) {}
 
-    public List<Figures> figures() {
-        return live.values().stream()
+    public List<Metrics> metrics() {
+        return active.values().stream()
                 .map(
                         ring ->
-                                new Figures(
+                                new Metrics(
                                         ring.config.name(),
                                         ring.senders.stream().mapToLong(RingSender::missed).sum(),
                                         ring.config.description()))
@@ -96,7 +96,7 @@ public final class Rings implements AutoCloseable {
     /** Creates a reader for a ring. @param fromNow whether to skip the existing lines @return null if there is no such ring */
     public @Nullable Reader reader(String name, boolean fromNow) {
         RingBuffer buffer = buffer(name);
-        return buffer == null ? null : new Reader(buffer, fromNow ? buffer.end() : buffer.begin());
+        return buffer == null ? null : new Reader(buffer, fromNow ? buffer.end() : buffer.start());
     }
 
     /** Sequential reader of a ring. Not thread-safe. */
@@ -110,9 +110,9 @@ public final class Rings implements AutoCloseable {
         }
 
         /** Returns the lines added since the last read, with terminators. Waits up to the timeout for one; 0 means no wait. */
-        public String read(long patienceMs) throws InterruptedException {
-            if (patienceMs > 0) {
-                buffer.await(next, patienceMs);
+        public String read(long timeoutMs) throws InterruptedException {
+            if (timeoutMs > 0) {
+                buffer.await(next, timeoutMs);
             }
             StringBuilder out = new StringBuilder();
             RingBuffer.Lines found = buffer.from(next);

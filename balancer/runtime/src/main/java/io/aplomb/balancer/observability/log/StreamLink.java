@@ -48,7 +48,7 @@ final class StreamLink implements AutoCloseable {
     }
 
     /** Sends all bytes. @throws IOException if they may not have arrived; the next call reconnects */
-    void send(byte[] octets) throws IOException {
+    void send(byte[] bytes) throws IOException {
         SocketChannel open = channel;
         if (open != null && (secured == null ? hasEnded(open) : hasEnded(secured))) {
             close();
@@ -60,9 +60,9 @@ final class StreamLink implements AutoCloseable {
                 channel = open;
             }
             if (secured == null) {
-                write(open, ByteBuffer.wrap(octets));
+                write(open, ByteBuffer.wrap(bytes));
             } else {
-                write(open, secured, octets);
+                write(open, secured, bytes);
             }
         } catch (IOException e) {
             close();
@@ -94,36 +94,36 @@ final class StreamLink implements AutoCloseable {
     }
 
     /** Writes through TLS. The JDK's TLS write blocks, and only closing the underlying channel aborts it. */
-    private void write(SocketChannel under, SSLSocket open, byte[] octets) throws IOException {
+    private void write(SocketChannel underlying, SSLSocket open, byte[] bytes) throws IOException {
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         if (sendTimeoutMs > 0) {
             var _ =
                     inTime.orTimeout(sendTimeoutMs, TimeUnit.MILLISECONDS)
                             .exceptionally(
                                     _ -> {
-                                        Closing.quietly(under);
+                                        Closing.quietly(underlying);
                                         return false;
                                     });
         }
         try {
-            open.getOutputStream().write(octets);
+            open.getOutputStream().write(bytes);
         } finally {
             inTime.complete(true);
         }
     }
 
-    private void write(SocketChannel open, ByteBuffer octets) throws IOException {
-        if (open.write(octets) > 0 && !octets.hasRemaining()) {
+    private void write(SocketChannel open, ByteBuffer bytes) throws IOException {
+        if (open.write(bytes) > 0 && !bytes.hasRemaining()) {
             return;
         }
         try (Selector selector = Selector.open()) {
             open.register(selector, SelectionKey.OP_WRITE);
-            while (octets.hasRemaining()) {
+            while (bytes.hasRemaining()) {
                 if (selector.select(sendTimeoutMs) == 0) {
                     throw new IOException("timed out writing to the log server");
                 }
                 selector.selectedKeys().clear();
-                int _ = open.write(octets);
+                int _ = open.write(bytes);
             }
         }
     }

@@ -31,9 +31,9 @@ final class StreamSink implements LogSink {
         }
         try {
             link.send(line);
-        } catch (IOException away) {
+        } catch (IOException unreachable) {
             notBeforeNs = System.nanoTime() + RETRY_MS * NS_PER_MS;
-            throw away;
+            throw unreachable;
         }
     }
 

@@ -35,9 +35,9 @@ enum ActionResult {
         return text;
     }
 
-    static @Nullable ActionResult of(String word) {
+    static @Nullable ActionResult of(String name) {
         for (ActionResult each : values()) {
-            if (each.name().equals(word)) {
+            if (each.name().equals(name)) {
                 return each;
             }
         }

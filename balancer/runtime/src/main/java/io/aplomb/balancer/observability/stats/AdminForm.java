@@ -40,7 +40,7 @@ record AdminForm(@Nullable String action, @Nullable String backend, List<String>
     private static String decoded(String value) {
         try {
             return URLDecoder.decode(value, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException wrongEscape) {
+        } catch (IllegalArgumentException invalidEscape) {
             return "";
         }
     }

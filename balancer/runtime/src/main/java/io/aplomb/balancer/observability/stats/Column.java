@@ -158,7 +158,7 @@ public enum Column {
         S32,
         STR;
 
-        String word() {
+        String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -173,14 +173,14 @@ public enum Column {
 
     private final String tags;
     private final Type type;
-    private final String word;
+    private final String label;
     private final String description;
 
     Column(String tags, Type type, String description) {
         this.tags = tags;
         this.type = type;
         this.description = description;
-        this.word = name().toLowerCase(Locale.ROOT);
+        this.label = name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns whether the column is an Aplomb extension. */
@@ -189,8 +189,8 @@ public enum Column {
     }
 
     /** Returns the name used in the header line. */
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 
     String description() {

@@ -128,16 +128,16 @@ final class HtmlPage {
 
     private void options() {
         boolean up = query.upOnly();
-        boolean still = query.noRefresh();
+        boolean noRefresh = query.noRefresh();
         out.append("<div><b>Display option:</b><ul><li><form method=\"get\"><label>Scope: ");
         out.append("<input name=\"scope\" size=\"8\" maxlength=\"").append(StatsQuery.MAX_SCOPE);
         out.append("\" value=\"").append(Markup.escape(query.scope()));
         out.append("\"></label></form></li>\n");
-        link(query.link(!up, still, ""), up ? "Show all servers" : "Hide 'DOWN' servers");
+        link(query.link(!up, noRefresh, ""), up ? "Show all servers" : "Hide 'DOWN' servers");
         if (page.refreshSeconds() > 0) {
-            link(query.link(up, !still, ""), still ? "Enable refresh" : "Disable refresh");
+            link(query.link(up, !noRefresh, ""), noRefresh ? "Enable refresh" : "Disable refresh");
         }
-        link(query.link(up, still, ""), "Refresh now");
+        link(query.link(up, noRefresh, ""), "Refresh now");
         link(query.link(false, true, ";csv"), "CSV export");
         link(query.link(false, true, ";json"), "JSON export");
         link(";json-schema", "JSON schema");

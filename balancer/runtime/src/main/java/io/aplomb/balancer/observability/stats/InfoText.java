@@ -20,7 +20,7 @@ public final class InfoText {
         StringBuilder out = new StringBuilder();
         for (InfoField field : snapshot.infoFields()) {
             out.append(field.ordinal()).append('.').append(field.label()).append(".1:");
-            out.append(field.tags()).append(':').append(field.type().word()).append(':');
+            out.append(field.tags()).append(':').append(field.type().label()).append(':');
             out.append(snapshot.info(field));
             describe(field, described, out);
         }

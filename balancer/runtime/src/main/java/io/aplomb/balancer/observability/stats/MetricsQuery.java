@@ -36,18 +36,18 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         boolean noMaintenance = false;
         boolean named = false;
-        for (String word : query.split("&", -1)) {
-            named |= word.startsWith("scope=");
-            if (word.equals("no-maint")) {
+        for (String parameter : query.split("&", -1)) {
+            named |= parameter.startsWith("scope=");
+            if (parameter.equals("no-maint")) {
                 noMaintenance = true;
-            } else if (word.equals("scope")) {
+            } else if (parameter.equals("scope")) {
                 return null;
-            } else if (word.equals("scope=*")) {
+            } else if (parameter.equals("scope=*")) {
                 scopes.addAll(EnumSet.allOf(Scope.class));
-            } else if (word.equals("scope=")) {
+            } else if (parameter.equals("scope=")) {
                 scopes.clear();
-            } else if (word.startsWith("scope=")) {
-                Scope scope = scope(word.substring("scope=".length()));
+            } else if (parameter.startsWith("scope=")) {
+                Scope scope = scope(parameter.substring("scope=".length()));
                 if (scope == null) {
                     return null;
                 }
@@ -61,9 +61,9 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
         return scopes.contains(scope);
     }
 
-    private static @Nullable Scope scope(String word) {
+    private static @Nullable Scope scope(String parameter) {
         for (Scope each : Scope.values()) {
-            if (each.name().toLowerCase(Locale.ROOT).equals(word)) {
+            if (each.name().toLowerCase(Locale.ROOT).equals(parameter)) {
                 return each;
             }
         }

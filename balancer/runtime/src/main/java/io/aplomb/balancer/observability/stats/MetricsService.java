@@ -18,21 +18,21 @@ public final class MetricsService {
     }
 
     /** Returns the Prometheus response to a request. @param query the query string without its question mark */
-    public StatsAnswer answer(
+    public StatsResponse respond(
             RunningProxies proxies, Collection<StickTable> tables, String method, String query) {
-        if (!reads(method)) {
+        if (!isReadMethod(method)) {
             return notAllowed();
         }
         MetricsQuery wanted = MetricsQuery.parse(query);
         if (wanted == null) {
-            return StatsAnswer.text(400, "text/plain", "Unknown scope\n");
+            return StatsResponse.text(400, "text/plain", "Unknown scope\n");
         }
         String text = new PrometheusText(reader.read(proxies), wanted).write(tables);
-        return StatsAnswer.text(200, CONTENT_TYPE, text);
+        return StatsResponse.text(200, CONTENT_TYPE, text);
     }
 
     /** Returns nginx's {@code stub_status} page with identical whitespace, because monitoring tools parse it by position. */
-    public StatsAnswer stub(RunningProxies proxies, String method) {
+    public StatsResponse stub(RunningProxies proxies, String method) {
         long open = 0;
         long accepted = 0;
         long requests = 0;
@@ -48,14 +48,14 @@ public final class MetricsService {
                 ("Active connections: %d \nserver accepts handled requests\n %d %d %d \n"
                                 + "Reading: 0 Writing: %d Waiting: %d \n")
                         .formatted(open, accepted, accepted, requests, busy, open - busy);
-        return reads(method) ? StatsAnswer.text(200, "text/plain", text) : notAllowed();
+        return isReadMethod(method) ? StatsResponse.text(200, "text/plain", text) : notAllowed();
     }
 
-    private static boolean reads(String method) {
+    private static boolean isReadMethod(String method) {
         return method.equals("GET") || method.equals("HEAD");
     }
 
-    private static StatsAnswer notAllowed() {
-        return StatsAnswer.text(405, "text/plain", "Method not allowed\n");
+    private static StatsResponse notAllowed() {
+        return StatsResponse.text(405, "text/plain", "Method not allowed\n");
     }
 }

@@ -93,7 +93,7 @@ final class PrometheusText {
                     Column.HRSP_OTHER);
 
     /** Columns omitted for a server without health checks. */
-    private static final List<Column> OF_CHECKS =
+    private static final List<Column> CHECK_COLUMNS =
             List.of(Column.CHECK_STATUS, Column.CHECK_CODE, Column.CHECK_DURATION);
 
     /** Server rows by backend id. */
@@ -175,7 +175,7 @@ final class PrometheusText {
 
     private void samples(RowMetric metric, StatsRow row) {
         if (row.kind() == RowKind.SERVER
-                && OF_CHECKS.contains(metric.column())
+                && CHECK_COLUMNS.contains(metric.column())
                 && !row.has(Column.CHECK_STATUS)) {
             return;
         }
@@ -190,7 +190,7 @@ final class PrometheusText {
             case CODES -> {
                 if (row.has(Column.HRSP_1XX)) {
                     for (Column code : CODES) {
-                        String value = code.word().substring("hrsp_".length());
+                        String value = code.label().substring("hrsp_".length());
                         sample(name, labels + ',' + label("code", value), row.text(code));
                     }
                 }
@@ -243,8 +243,8 @@ final class PrometheusText {
             case LISTENER -> status;
             case BACKEND, SERVER -> {
                 int end = status.indexOf(' ');
-                String word = end < 0 ? status : status.substring(0, end);
-                yield word.equals("no") ? "UP" : word;
+                String firstToken = end < 0 ? status : status.substring(0, end);
+                yield firstToken.equals("no") ? "UP" : firstToken;
             }
         };
     }
@@ -292,7 +292,7 @@ final class PrometheusText {
 
     private void head(String name, RowMetric.Kind kind, String description) {
         out.append("# HELP ").append(name).append(' ').append(description).append('\n');
-        out.append("# TYPE ").append(name).append(' ').append(kind.word()).append('\n');
+        out.append("# TYPE ").append(name).append(' ').append(kind.label()).append('\n');
     }
 
     private void sample(String name, String labels, String value) {

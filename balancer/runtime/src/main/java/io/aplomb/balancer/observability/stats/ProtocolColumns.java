@@ -4,7 +4,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.FrontendRuntime;
-import io.aplomb.balancer.state.PoolFigures;
+import io.aplomb.balancer.state.PoolMetrics;
 import io.aplomb.balancer.state.ServerRuntime;
 
 /** Fills the {@code h1_*} and {@code h2_*} columns of frontends and backends. */
@@ -17,13 +17,13 @@ final class ProtocolColumns {
         if (frontend.isHttp()) {
             row.put(
                     Column.H1_OPEN_CONNECTIONS,
-                    less(frontend.openConnections().current(), openHttp2Connections(counters)));
-            others(
+                    difference(frontend.openConnections().current(), openHttp2Connections(counters)));
+            http1Columns(
                     row,
                     counters,
                     counters.sum(Counter.SESSIONS),
                     counters.sum(Counter.REQUESTS) + counters.sum(Counter.UNADMITTED_REQUESTS),
-                    less(
+                    difference(
                             counters.total(Counter.REQUESTS)
                                     + counters.total(Counter.UNADMITTED_REQUESTS),
                             counters.total(Counter.ENDED_REQUESTS)));
@@ -39,11 +39,11 @@ final class ProtocolColumns {
             long idle = 0;
             for (ServerRuntime server : backend.servers()) {
                 used += server.sessions().current();
-                idle += server.pools().each(PoolFigures::idle).sum();
+                idle += server.pools().each(PoolMetrics::idle).sum();
             }
-            row.put(Column.H1_OPEN_CONNECTIONS, idle + less(used, openHttp2Streams(counters)));
+            row.put(Column.H1_OPEN_CONNECTIONS, idle + difference(used, openHttp2Streams(counters)));
             long opened = counters.sum(Counter.CONNECTS);
-            others(row, counters, opened, opened + counters.sum(Counter.REUSES), used);
+            http1Columns(row, counters, opened, opened + counters.sum(Counter.REUSES), used);
         }
     }
 
@@ -75,7 +75,7 @@ final class ProtocolColumns {
     }
 
     /** Derives the HTTP/1 columns by subtracting the HTTP/2 counts from the totals. */
-    private static void others(
+    private static void http1Columns(
             StatsRow.Builder row,
             Counters counters,
             long connections,
@@ -83,9 +83,9 @@ final class ProtocolColumns {
             long openStreams) {
         row.put(
                         Column.H1_TOTAL_CONNECTIONS,
-                        less(connections, counters.sum(Counter.H2_CONNECTIONS)))
-                .put(Column.H1_TOTAL_STREAMS, less(streams, counters.sum(Counter.H2_STREAMS)))
-                .put(Column.H1_OPEN_STREAMS, less(openStreams, openHttp2Streams(counters)));
+                        difference(connections, counters.sum(Counter.H2_CONNECTIONS)))
+                .put(Column.H1_TOTAL_STREAMS, difference(streams, counters.sum(Counter.H2_STREAMS)))
+                .put(Column.H1_OPEN_STREAMS, difference(openStreams, openHttp2Streams(counters)));
     }
 
     private static long openHttp2Connections(Counters counters) {
@@ -96,12 +96,12 @@ final class ProtocolColumns {
         return open(counters, Counter.H2_STREAMS, Counter.H2_ENDED_STREAMS);
     }
 
-    private static long open(Counters counters, Counter begun, Counter ended) {
-        return less(counters.total(begun), counters.total(ended));
+    private static long open(Counters counters, Counter started, Counter ended) {
+        return difference(counters.total(started), counters.total(ended));
     }
 
     /** Subtracts with a floor of zero, since the loops keep counting between the two reads. */
-    private static long less(long whole, long part) {
+    private static long difference(long whole, long part) {
         return Math.max(0, whole - part);
     }
 }

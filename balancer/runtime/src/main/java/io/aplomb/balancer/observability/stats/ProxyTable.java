@@ -88,7 +88,7 @@ final class ProxyTable {
                                     capability,
                                     rows.proxy().mode().name().toLowerCase(Locale.ROOT),
                                     rows.proxy().id());
-            out.append(Tips.more(link, tip));
+            out.append(Tooltips.withTooltip(link, tip));
         } else {
             out.append(link);
         }
@@ -136,12 +136,12 @@ final class ProxyTable {
             select(row);
         }
         name(row);
-        figures(row);
+        metricCells(row);
         state(row);
         if (page.showModules()) {
             for (String module : MODULES) {
-                String tip = Tips.module(row, module);
-                tipped(tip.isEmpty() ? "" : module, tip);
+                String tip = Tooltips.module(row, module);
+                cellWithTooltip(tip.isEmpty() ? "" : module, tip);
             }
         }
         out.append("</tr>\n");
@@ -168,21 +168,21 @@ final class ProxyTable {
         String anchor = Markup.escape(row.proxyName() + marker + label);
         String link = "<a href=\"#" + anchor + "\">" + Markup.escape(label) + "</a>";
         out.append("<th scope=\"row\" id=\"").append(anchor).append("\">");
-        String legend = page.showLegends() ? Tips.legend(row) : "";
-        out.append(legend.isEmpty() ? link : Tips.more(link, legend)).append("</th>");
+        String legend = page.showLegends() ? Tooltips.legend(row) : "";
+        out.append(legend.isEmpty() ? link : Tooltips.withTooltip(link, legend)).append("</th>");
     }
 
-    private void figures(StatsRow row) {
-        tipped(row.text(Column.QCUR), Tips.queue(row));
+    private void metricCells(StatsRow row) {
+        cellWithTooltip(row.text(Column.QCUR), Tooltips.queue(row));
         cell(row.text(Column.QMAX));
         cell(row.kind() == RowKind.SERVER ? limit(row, Column.QLIMIT) : "");
-        tipped(row.text(Column.RATE), Tips.rates(row));
-        tipped(row.text(Column.RATE_MAX), Tips.maximumRates(row));
+        cellWithTooltip(row.text(Column.RATE), Tooltips.rates(row));
+        cellWithTooltip(row.text(Column.RATE_MAX), Tooltips.maximumRates(row));
         cell(row.kind() == RowKind.FRONTEND ? limit(row, Column.RATE_LIM) : "");
-        tipped(row.text(Column.SCUR), Tips.connections(row));
+        cellWithTooltip(row.text(Column.SCUR), Tooltips.connections(row));
         cell(row.text(Column.SMAX));
         cell(limit(row, Column.SLIM));
-        tipped(row.text(Column.STOT), Tips.sessions(row));
+        cellWithTooltip(row.text(Column.STOT), Tooltips.sessions(row));
         cell(row.text(Column.LBTOT));
         cell(row.has(Column.LASTSESS) ? Durations.text(row.number(Column.LASTSESS)) : "");
         cell(row.text(Column.BIN));
@@ -191,7 +191,7 @@ final class ProxyTable {
         cell(row.text(Column.DRESP));
         cell(row.text(Column.EREQ));
         cell(row.text(Column.ECON));
-        tipped(row.text(Column.ERESP), Tips.aborts(row));
+        cellWithTooltip(row.text(Column.ERESP), Tooltips.aborts(row));
         cell(row.text(Column.WRETR));
         cell(row.text(Column.WREDIS));
     }
@@ -220,7 +220,7 @@ final class ProxyTable {
                 weights(row);
                 centered(row.number(Column.ACT) > 0 ? "Y" : "-");
                 centered(row.number(Column.BCK) > 0 ? "Y" : "-");
-                tipped(row.text(Column.CHKFAIL), "Failed Health Checks");
+                cellWithTooltip(row.text(Column.CHKFAIL), "Failed Health Checks");
                 cell(row.text(Column.CHKDOWN));
                 cell(downTime(row));
                 centered(row.has(Column.THROTTLE) ? row.text(Column.THROTTLE) + " %" : "-");
@@ -256,7 +256,7 @@ final class ProxyTable {
         String info = row.text(columns.info());
         String details = row.text(columns.description()) + (info.isEmpty() ? "" : ": " + info);
         out.append("<td class=\"ac\">");
-        out.append(Tips.more(Markup.escape(text), details)).append("</td>");
+        out.append(Tooltips.withTooltip(Markup.escape(text), details)).append("</td>");
     }
 
     private static String limit(StatsRow row, Column column) {
@@ -271,11 +271,11 @@ final class ProxyTable {
         out.append("<td class=\"ac\">").append(Markup.escape(text)).append("</td>");
     }
 
-    private void tipped(String text, String tip) {
+    private void cellWithTooltip(String text, String tip) {
         if (tip.isEmpty() || text.isEmpty()) {
             cell(text);
         } else {
-            out.append("<td>").append(Tips.more(Markup.escape(text), tip)).append("</td>");
+            out.append("<td>").append(Tooltips.withTooltip(Markup.escape(text), tip)).append("</td>");
         }
     }
 

@@ -7,21 +7,21 @@ public enum RowKind {
     SERVER("Server", 2),
     BACKEND("Backend", 1);
 
-    private final String word;
+    private final String label;
     private final int number;
 
-    RowKind(String word, int number) {
-        this.word = word;
+    RowKind(String label, int number) {
+        this.label = label;
         this.number = number;
     }
 
-    String word() {
-        return word;
+    String label() {
+        return label;
     }
 
     /** Returns the letter used in the typed output. */
     char letter() {
-        return word.charAt(0);
+        return label.charAt(0);
     }
 
     /** Returns the value of the {@code type} column. */

@@ -205,7 +205,7 @@ enum RowMetric {
         GAUGE,
         COUNTER;
 
-        String word() {
+        String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

@@ -29,20 +29,20 @@ public enum ServerAction {
     ENTER_DRAIN("stop"),
     LEAVE_DRAIN("start");
 
-    private final String word;
+    private final String formValue;
 
-    ServerAction(String word) {
-        this.word = word;
+    ServerAction(String formValue) {
+        this.formValue = formValue;
     }
 
     /** Returns the action's value in the admin form. */
-    String word() {
-        return word;
+    String formValue() {
+        return formValue;
     }
 
-    static @Nullable ServerAction ofForm(String word) {
+    static @Nullable ServerAction ofForm(String formValue) {
         for (ServerAction each : values()) {
-            if (each.word.equals(word)) {
+            if (each.formValue.equals(formValue)) {
                 return each;
             }
         }
@@ -56,11 +56,11 @@ public enum ServerAction {
             return true;
         }
         long nowMs = control.nowMs();
-        boolean meant = server.backendRuntime().read(server, this::isMeant);
-        return control.change(server, health -> change(health, nowMs)) || meant;
+        boolean applicable = server.backendRuntime().read(server, this::isApplicable);
+        return control.change(server, health -> change(health, nowMs)) || applicable;
     }
 
-    private boolean isMeant(ServerHealth health) {
+    private boolean isApplicable(ServerHealth health) {
         return switch (this) {
             case CHECK_DISABLE, CHECK_ENABLE -> health.check().configured();
             case AGENT_DISABLE, AGENT_ENABLE, AGENT_UP, AGENT_DOWN -> health.agent().configured();

@@ -14,9 +14,9 @@ public final class SnapshotReader {
     private static final long NS_PER_MS = 1_000_000;
 
     private final Clock clock;
-    private final ProcessFigures process;
+    private final ProcessMetrics process;
 
-    public SnapshotReader(Clock clock, ProcessFigures process) {
+    public SnapshotReader(Clock clock, ProcessMetrics process) {
         this.clock = clock;
         this.process = process;
     }
@@ -38,22 +38,22 @@ public final class SnapshotReader {
         BackendRuntime backend = proxy.backend() == null ? null : running.backend(proxy.name());
         return new ProxyRows(
                 proxy,
-                frontend == null ? null : FrontendReading.frontend(frontend, nowMs),
+                frontend == null ? null : FrontendRowReader.frontend(frontend, nowMs),
                 frontend == null ? List.of() : listeners(frontend),
                 backend == null ? List.of() : servers(backend, nowMs),
-                backend == null ? null : BackendReading.backend(backend, nowMs));
+                backend == null ? null : BackendRowReader.backend(backend, nowMs));
     }
 
     private static List<StatsRow> listeners(FrontendRuntime frontend) {
         return frontend.part().socketStats()
-                ? frontend.listeners().stream().map(FrontendReading::listener).toList()
+                ? frontend.listeners().stream().map(FrontendRowReader::listener).toList()
                 : List.of();
     }
 
     private static List<StatsRow> servers(BackendRuntime backend, long nowMs) {
         return backend.servers().stream()
-                .filter(server -> !server.config().isNobody())
-                .map(server -> BackendReading.server(server, nowMs))
+                .filter(server -> !server.config().isPlaceholder())
+                .map(server -> BackendRowReader.server(server, nowMs))
                 .toList();
     }
 }

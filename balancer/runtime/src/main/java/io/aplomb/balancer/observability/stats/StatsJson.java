@@ -23,12 +23,12 @@ public final class StatsJson {
         StringJoiner fields = new StringJoiner(",", "[", "]");
         String object =
                 "{\"objType\":\"%s\",\"proxyId\":%d,\"id\":%d,"
-                        .formatted(row.kind().word(), row.proxyId(), row.id());
+                        .formatted(row.kind().label(), row.proxyId(), row.id());
         for (Column column : Column.values()) {
             if (row.has(column)) {
                 fields.add(
                         object
-                                + field(column.position(), column.word(), column.tags(row.kind()))
+                                + field(column.position(), column.label(), column.tags(row.kind()))
                                 + value(column.type(), row.text(column)));
             }
         }
@@ -98,7 +98,7 @@ public final class StatsJson {
 
     private static String value(Column.Type type, String text) {
         String shown = type == Column.Type.STR ? string(text) : text;
-        return "\"value\":{\"type\":\"%s\",\"value\":%s}}".formatted(type.word(), shown);
+        return "\"value\":{\"type\":\"%s\",\"value\":%s}}".formatted(type.label(), shown);
     }
 
     private static String string(String text) {

@@ -42,8 +42,8 @@ record StatsQuery(
         boolean noRefresh = false;
         String result = "";
         String scope = "";
-        for (String word : afterUri.split("[;?&]", -1)) {
-            switch (word) {
+        for (String option : afterUri.split("[;?&]", -1)) {
+            switch (option) {
                 case "csv" -> form = Form.CSV;
                 case "typed" -> form = Form.TYPED;
                 case "json" -> form = Form.JSON;
@@ -52,10 +52,10 @@ record StatsQuery(
                 case "no-maint" -> withoutMaintenance = true;
                 case "norefresh" -> noRefresh = true;
                 default -> {
-                    if (word.startsWith("st=")) {
-                        result = word.substring("st=".length());
-                    } else if (word.startsWith("scope=")) {
-                        scope = decode(word.substring("scope=".length()));
+                    if (option.startsWith("st=")) {
+                        result = option.substring("st=".length());
+                    } else if (option.startsWith("scope=")) {
+                        scope = decode(option.substring("scope=".length()));
                     }
                 }
             }
@@ -79,7 +79,7 @@ record StatsQuery(
         try {
             String decoded = URLDecoder.decode(text, StandardCharsets.UTF_8);
             return decoded.length() > MAX_SCOPE ? decoded.substring(0, MAX_SCOPE) : decoded;
-        } catch (IllegalArgumentException wrongEscape) {
+        } catch (IllegalArgumentException invalidEscape) {
             return "";
         }
     }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,7 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
 
     /** A numeric or text value. */
     public sealed interface Value {
-        record Figure(long number) implements Value {}
+        record Numeric(long number) implements Value {}
 
         record Text(String text) implements Value {}
     }
@@ -33,13 +33,13 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
 
     /** Returns the numeric value, or 0 if the column is empty. */
     public long number(Column column) {
-        return values.get(column) instanceof Value.Figure(long number) ? number : 0;
+        return values.get(column) instanceof Value.Numeric(long number) ? number : 0;
     }
 
     /** Returns the value as text, or an empty string if the column is empty. */
     public String text(Column column) {
         return switch (values.get(column)) {
-            case Value.Figure(long number) -> Long.toString(number);
+            case Value.Numeric(long number) -> Long.toString(number);
             case Value.Text(String text) -> text;
             case null -> "";
         };
@@ -73,14 +73,14 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
         }
 
         Builder put(Column column, long number) {
-            values.put(column, new Value.Figure(number));
+            values.put(column, new Value.Numeric(number));
             return this;
         }
 
         /** Stores a text value unless it is null. Text from the configuration and from servers holds raw UTF-8 bytes, which are decoded. */
         Builder put(Column column, @Nullable String text) {
             if (text != null) {
-                values.put(column, new Value.Text(Octets.decodeUtf8(text)));
+                values.put(column, new Value.Text(ByteStrings.decodeUtf8(text)));
             }
             return this;
         }

@@ -25,19 +25,19 @@ public final class StatsService {
     public record Request(String method, String target, byte @Nullable [] body) {}
 
     /** Returns the response to a request. @param proxy the proxy that owns the page @param client the context for evaluating {@code stats admin} conditions */
-    public StatsAnswer answer(
+    public StatsResponse respond(
             RunningProxies proxies, Proxy proxy, Request request, SampleContext client) {
         StatsPage page = proxy.stats();
         String target = request.target();
         StatsQuery query =
                 StatsQuery.parse(target.substring(Math.min(page.uri().length(), target.length())));
-        boolean admin = mayAct(page, client);
+        boolean admin = isAdmin(page, client);
         return request.method().equals("POST")
-                ? act(proxies, page, query, admin, request.body())
+                ? performAction(proxies, page, query, admin, request.body())
                 : show(proxies, proxy, query, admin);
     }
 
-    private static boolean mayAct(StatsPage page, SampleContext client) {
+    private static boolean isAdmin(StatsPage page, SampleContext client) {
         for (StatsPage.AdminRule rule : page.adminWhen()) {
             Condition condition = rule.condition();
             if (condition == null || condition.holds(client)) {
@@ -47,7 +47,7 @@ public final class StatsService {
         return false;
     }
 
-    private StatsAnswer show(RunningProxies proxies, Proxy proxy, StatsQuery query, boolean admin) {
+    private StatsResponse show(RunningProxies proxies, Proxy proxy, StatsQuery query, boolean admin) {
         StatsPage page = proxy.stats();
         StatsSnapshot all = reader.read(proxies);
         List<ProxyRows> shown =
@@ -69,10 +69,10 @@ public final class StatsService {
         String contentType = query.form().contentType();
         if (page.refreshSeconds() > 0 && !query.noRefresh()) {
             String seconds = Long.toString(page.refreshSeconds());
-            return StatsAnswer.text(
-                    200, contentType, body, new StatsAnswer.Field("refresh", seconds));
+            return StatsResponse.text(
+                    200, contentType, body, new StatsResponse.Field("refresh", seconds));
         }
-        return StatsAnswer.text(200, contentType, body);
+        return StatsResponse.text(200, contentType, body);
     }
 
     /** Applies "stats scope" (manual 4.2), in which a dot denotes the page's own proxy. */
@@ -82,7 +82,7 @@ public final class StatsService {
                 || (page.scopes().contains(".") && own.name().equals(name));
     }
 
-    private StatsAnswer act(
+    private StatsResponse performAction(
             RunningProxies proxies,
             StatsPage page,
             StatsQuery query,
@@ -98,6 +98,6 @@ public final class StatsService {
         }
         String location =
                 page.uri() + ";st=" + result + query.link(query.upOnly(), query.noRefresh(), "");
-        return StatsAnswer.text(303, "text/plain", "", new StatsAnswer.Field("location", location));
+        return StatsResponse.text(303, "text/plain", "", new StatsResponse.Field("location", location));
     }
 }

@@ -25,7 +25,7 @@ public final class StatsText {
 
     private static String header(List<Column> last) {
         return Stream.concat(Column.CORE.stream(), last.stream())
-                .map(each -> each == Column.SSL_SESS ? "-," + each.word() : each.word())
+                .map(each -> each == Column.SSL_SESS ? "-," + each.label() : each.label())
                 .collect(Collectors.joining(",", "# ", ",\n"));
     }
 
@@ -53,8 +53,8 @@ public final class StatsText {
             if (row.has(column)) {
                 out.append(row.kind().letter()).append('.').append(row.proxyId());
                 out.append('.').append(row.id()).append('.').append(column.position());
-                out.append('.').append(column.word()).append(".1:");
-                out.append(column.tags(row.kind())).append(':').append(column.type().word());
+                out.append('.').append(column.label()).append(".1:");
+                out.append(column.tags(row.kind())).append(':').append(column.type().label());
                 out.append(':').append(row.text(column));
                 if (described) {
                     out.append(":\"").append(column.description()).append('"');

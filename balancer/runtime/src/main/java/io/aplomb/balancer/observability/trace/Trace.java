@@ -144,7 +144,7 @@ public final class Trace {
         lockedOn = null;
     }
 
-    public synchronized boolean does(Action action, Event event) {
+    public synchronized boolean isEnabled(Action action, Event event) {
         return triggers.contains(new Trigger(action, event));
     }
 
@@ -173,7 +173,7 @@ public final class Trace {
 
     /** Applies the event's start, pause and stop triggers, and returns whether to report it. */
     private synchronized boolean advance(Event event, Subject subject) {
-        if (state == State.WAITING && does(Action.START, event)) {
+        if (state == State.WAITING && isEnabled(Action.START, event)) {
             state = State.RUNNING;
         }
         if (state != State.RUNNING) {
@@ -184,12 +184,12 @@ public final class Trace {
             return false;
         }
         lockedOn = identity;
-        if (does(Action.STOP, event)) {
+        if (isEnabled(Action.STOP, event)) {
             state(State.STOPPED);
-        } else if (does(Action.PAUSE, event)) {
+        } else if (isEnabled(Action.PAUSE, event)) {
             state(State.WAITING);
         }
-        return does(Action.REPORT, event);
+        return isEnabled(Action.REPORT, event);
     }
 
     private String line(Event event, Level importance, Subject subject) {

@@ -20,11 +20,11 @@ record TracedStream(Stream stream) implements Trace.Subject {
         if (!isHttp()) {
             return EnumSet.of(TraceSource.STREAM, TraceSource.PT);
         }
-        Set<TraceSource> sources = EnumSet.of(TraceSource.STREAM, spoken(stream.client()));
+        Set<TraceSource> sources = EnumSet.of(TraceSource.STREAM, protocolSource(stream.client()));
         ServerRuntime server = stream.serverRuntime();
         ConnectionFacts connection = stream.serverConnection();
         if (server != null && connection != null) {
-            sources.add(server.config().speaksFastCgi() ? TraceSource.FCGI : spoken(connection));
+            sources.add(server.config().speaksFastCgi() ? TraceSource.FCGI : protocolSource(connection));
         }
         return sources;
     }
@@ -57,7 +57,7 @@ record TracedStream(Stream stream) implements Trace.Subject {
         return stream.requestHead() != null || stream.frontendConfig().mode() == Proxy.Mode.HTTP;
     }
 
-    private static TraceSource spoken(ConnectionFacts connection) {
+    private static TraceSource protocolSource(ConnectionFacts connection) {
         return connection.httpMajorVersion() == 2 ? TraceSource.H2 : TraceSource.H1;
     }
 

@@ -31,7 +31,7 @@ public final class Traces {
     }
 
     /** Reports that a server's response has started or, for TCP, that it is connected. Called on the stream's loop. */
-    public void begun(Stream stream) {
+    public void established(Stream stream) {
         if (anyOn) {
             report(Event.PROGRESS, stream);
         }

@@ -22,8 +22,8 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     private final Consumer<String> errors;
     private final RecordReader reader = new RecordReader();
-    private @Nullable RequestRecords request;
-    private @Nullable ResponseText response;
+    private @Nullable RequestEncoder request;
+    private @Nullable ResponseTranslator response;
 
     /** Whether the application is still processing a request. */
     private boolean busy;
@@ -39,41 +39,41 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-        RequestRecords records = request;
-        if (message instanceof FastCgiRequest begun) {
-            begin(ctx, begun);
+        RequestEncoder records = request;
+        if (message instanceof FastCgiRequest newRequest) {
+            startRequest(ctx, newRequest);
         } else if (records == null) {
             // A connection preamble, such as a PROXY header, is not wrapped in records.
             ChannelFuture _ = ctx.write(message, promise);
             return;
         } else {
             ByteBuf bytes = (ByteBuf) message;
-            boolean fits = records.pass(bytes);
+            boolean fits = records.writeBody(bytes);
             bytes.release();
             if (!fits) {
                 busy = false;
-                answer(ctx, LENGTH_REQUIRED);
+                respondLocally(ctx, LENGTH_REQUIRED);
             }
         }
         boolean _ = promise.trySuccess();
     }
 
-    private void begin(ChannelHandlerContext ctx, FastCgiRequest begun) {
+    private void startRequest(ChannelHandlerContext ctx, FastCgiRequest newRequest) {
         if (request == null || response == null) {
-            request = new RequestRecords(ctx.alloc(), bytes -> send(ctx, bytes));
-            response = new ResponseText(ctx.alloc(), limits);
+            request = new RequestEncoder(ctx.alloc(), bytes -> send(ctx, bytes));
+            response = new ResponseTranslator(ctx.alloc(), limits);
         }
         busy = true;
-        boolean keeps = begun.keeps();
+        boolean keepAlive = newRequest.keepAlive();
         if (ctx.channel() instanceof RequestChannel channel) {
-            request.share(channel.number());
-            keeps = false;
+            request.share(channel.requestId());
+            keepAlive = false;
         }
-        response.begin(begun.method(), keeps);
-        request.begin(begun);
-        if (begun.awaitsLeave()) {
+        response.start(newRequest.method(), keepAlive);
+        request.start(newRequest);
+        if (newRequest.expectsContinue()) {
             // FastCGI cannot ask the application whether it wants the body.
-            answer(ctx, CONTINUE);
+            respondLocally(ctx, CONTINUE);
         }
     }
 
@@ -82,7 +82,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
     }
 
     /** Responds on behalf of the application, after the next handler's current call has returned. */
-    private void answer(ChannelHandlerContext ctx, String text) {
+    private void respondLocally(ChannelHandlerContext ctx, String text) {
         ctx.executor()
                 .execute(
                         () -> {
@@ -101,45 +101,45 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf in = (ByteBuf) message;
-        RequestRecords records = request;
-        ResponseText answer = response;
-        if (records == null || answer == null) {
+        RequestEncoder records = request;
+        ResponseTranslator translator = response;
+        if (records == null || translator == null) {
             ctx.fireChannelRead(in);
             return;
         }
         boolean ended = false;
         boolean broken = false;
-        Piece piece = reader.next(in, records.id());
-        while (piece != null && !broken) {
-            switch (piece) {
-                case Piece.Output(ByteBuf data) -> answer.take(data);
-                case Piece.OutputEnd() -> ended = true;
-                case Piece.Errors(String text) -> text.lines().forEach(errors);
-                case Piece.End(boolean accepted) -> {
+        FastCgiEvent event = reader.next(in, records.id());
+        while (event != null && !broken) {
+            switch (event) {
+                case FastCgiEvent.Output(ByteBuf data) -> translator.append(data);
+                case FastCgiEvent.OutputEnd() -> ended = true;
+                case FastCgiEvent.Errors(String text) -> text.lines().forEach(errors);
+                case FastCgiEvent.End(boolean accepted) -> {
                     busy = false;
                     ended = true;
                     broken = !accepted;
                 }
-                case Piece.Malformed() -> broken = true;
+                case FastCgiEvent.Malformed() -> broken = true;
             }
-            piece = broken ? null : reader.next(in, records.id());
+            event = broken ? null : reader.next(in, records.id());
         }
         in.release();
         if (broken) {
             ChannelFuture _ = ctx.close();
         } else {
-            passOn(ctx, answer, ended);
+            forward(ctx, translator, ended);
         }
     }
 
     /** Forwards response data. This may end the exchange and start another on this connection. */
-    private void passOn(ChannelHandlerContext ctx, ResponseText answer, boolean ended) {
-        ByteBuf out = answer.next(ended);
-        boolean over = answer.endsWithConnection();
+    private void forward(ChannelHandlerContext ctx, ResponseTranslator translator, boolean ended) {
+        ByteBuf out = translator.next(ended);
+        boolean endOfInput = translator.endsWithConnection();
         if (out != null) {
             ctx.fireChannelRead(out);
         }
-        if (over) {
+        if (endOfInput) {
             // Closing would drop data queued for a slow client.
             ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         }

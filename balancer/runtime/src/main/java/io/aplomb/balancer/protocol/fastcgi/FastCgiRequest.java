@@ -10,20 +10,20 @@ import io.aplomb.http.HttpMethod;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
-/** Request head for a FastCGI application. The body follows in the client's framing. @param parameters the encoded parameters except the body length; the receiver must release the buffer @param keeps whether to ask the application to keep the connection open @param length the body length, used for {@link BodyKind#LENGTH} only @param awaitsLeave whether the client waits for {@code 100 Continue} before sending the body */
+/** Request head for a FastCGI application. The body follows in the client's framing. @param parameters the encoded parameters except the body length; the receiver must release the buffer @param keepAlive whether to ask the application to keep the connection open @param length the body length, used for {@link BodyKind#LENGTH} only @param expectsContinue whether the client waits for {@code 100 Continue} before sending the body */
 public record FastCgiRequest(
         ByteBuf parameters,
         HttpMethod method,
-        boolean keeps,
+        boolean keepAlive,
         BodyKind body,
         long length,
-        boolean awaitsLeave) {
+        boolean expectsContinue) {
 
-    private static final int USUAL_BYTES = 1_024;
+    private static final int INITIAL_CAPACITY_BYTES = 1_024;
 
     /** Returns whether the request can be sent to the application, which requires a valid script name in the path. */
-    public static boolean isPossible(FastCgiApp app, HttpHead head) {
-        return RequestParameters.suit(app, head);
+    public static boolean canForward(FastCgiApp app, HttpHead head) {
+        return RequestParameters.hasScriptName(app, head);
     }
 
     /** Creates a request. @param head the head as it would be sent to an HTTP server @param context the context for evaluating the application's rules */
@@ -40,7 +40,7 @@ public record FastCgiRequest(
 
     static ByteBuf parameters(
             FastCgiApp app, HttpHead head, SampleContext context, ByteBufAllocator allocator) {
-        ByteBuf parameters = allocator.ioBuffer(USUAL_BYTES + 2 * head.encodedBytes());
+        ByteBuf parameters = allocator.ioBuffer(INITIAL_CAPACITY_BYTES + 2 * head.encodedBytes());
         RequestParameters.write(parameters, app, head, context);
         return parameters;
     }

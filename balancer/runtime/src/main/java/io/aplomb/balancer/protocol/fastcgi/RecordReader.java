@@ -10,35 +10,35 @@ final class RecordReader {
     private static final int END_BYTES = 8;
     private static final int PROTOCOL_STATUS = 4;
 
-    private final byte[] header = new byte[Records.HEADER_BYTES];
+    private final byte[] header = new byte[FastCgiRecords.HEADER_BYTES];
     private int headerBytes;
     private int type;
     private int id;
 
     /** Content bytes remaining in the current record. */
-    private int left;
+    private int remainingBytes;
 
     private int padding;
-    private byte[] kept = new byte[0];
+    private byte[] buffered = new byte[0];
 
     /** Decodes the next event. @param request the current request id; records of other requests are skipped, except standard error @return null when the input is exhausted */
-    @Nullable Piece next(ByteBuf in, int request) {
+    @Nullable FastCgiEvent next(ByteBuf in, int request) {
         while (in.isReadable()) {
-            if (headerBytes < Records.HEADER_BYTES) {
+            if (headerBytes < FastCgiRecords.HEADER_BYTES) {
                 if (readHeader(in) && isMalformed()) {
-                    return new Piece.Malformed();
+                    return new FastCgiEvent.Malformed();
                 }
-                if (headerBytes < Records.HEADER_BYTES) {
+                if (headerBytes < FastCgiRecords.HEADER_BYTES) {
                     return null;
                 }
-                if (left == 0 && type == Records.STDOUT && id == request) {
+                if (remainingBytes == 0 && type == FastCgiRecords.STDOUT && id == request) {
                     endContent(in);
-                    return new Piece.OutputEnd();
+                    return new FastCgiEvent.OutputEnd();
                 }
-            } else if (left > 0) {
-                Piece piece = content(in, request);
-                if (piece != null) {
-                    return piece;
+            } else if (remainingBytes > 0) {
+                FastCgiEvent event = content(in, request);
+                if (event != null) {
+                    return event;
                 }
             }
             endContent(in);
@@ -48,17 +48,17 @@ final class RecordReader {
 
     /** Reads header bytes and returns whether the header is complete. */
     private boolean readHeader(ByteBuf in) {
-        int count = Math.min(in.readableBytes(), Records.HEADER_BYTES - headerBytes);
+        int count = Math.min(in.readableBytes(), FastCgiRecords.HEADER_BYTES - headerBytes);
         in.readBytes(header, headerBytes, count);
         headerBytes += count;
-        if (headerBytes < Records.HEADER_BYTES) {
+        if (headerBytes < FastCgiRecords.HEADER_BYTES) {
             return false;
         }
         type = header[1];
         id = number(2);
-        left = number(4);
+        remainingBytes = number(4);
         padding = header[6] & 0xFF;
-        kept = isKept() ? new byte[left] : kept;
+        buffered = isBuffered() ? new byte[remainingBytes] : buffered;
         return true;
     }
 
@@ -66,42 +66,42 @@ final class RecordReader {
         return (header[at] & 0xFF) << 8 | (header[at + 1] & 0xFF);
     }
 
-    private boolean isKept() {
-        return type == Records.STDERR || type == Records.END_REQUEST;
+    private boolean isBuffered() {
+        return type == FastCgiRecords.STDERR || type == FastCgiRecords.END_REQUEST;
     }
 
     private boolean isMalformed() {
-        return header[0] != Records.VERSION || (type == Records.END_REQUEST && left < END_BYTES);
+        return header[0] != FastCgiRecords.VERSION || (type == FastCgiRecords.END_REQUEST && remainingBytes < END_BYTES);
     }
 
-    private @Nullable Piece content(ByteBuf in, int request) {
-        int count = Math.min(in.readableBytes(), left);
-        if (type == Records.STDOUT && id == request) {
-            left -= count;
-            return new Piece.Output(in.readRetainedSlice(count));
+    private @Nullable FastCgiEvent content(ByteBuf in, int request) {
+        int count = Math.min(in.readableBytes(), remainingBytes);
+        if (type == FastCgiRecords.STDOUT && id == request) {
+            remainingBytes -= count;
+            return new FastCgiEvent.Output(in.readRetainedSlice(count));
         }
-        if (!isKept()) {
+        if (!isBuffered()) {
             in.skipBytes(count);
-            left -= count;
+            remainingBytes -= count;
             return null;
         }
-        in.readBytes(kept, kept.length - left, count);
-        left -= count;
-        return left > 0 ? null : whole(request);
+        in.readBytes(buffered, buffered.length - remainingBytes, count);
+        remainingBytes -= count;
+        return remainingBytes > 0 ? null : completeRecord(request);
     }
 
-    private @Nullable Piece whole(int request) {
-        byte[] content = kept;
-        kept = new byte[0];
-        if (type == Records.STDERR) {
-            return new Piece.Errors(new String(content, StandardCharsets.ISO_8859_1));
+    private @Nullable FastCgiEvent completeRecord(int request) {
+        byte[] content = buffered;
+        buffered = new byte[0];
+        if (type == FastCgiRecords.STDERR) {
+            return new FastCgiEvent.Errors(new String(content, StandardCharsets.ISO_8859_1));
         }
-        return id == request ? new Piece.End(content[PROTOCOL_STATUS] == 0) : null;
+        return id == request ? new FastCgiEvent.End(content[PROTOCOL_STATUS] == 0) : null;
     }
 
     /** Skips the padding after complete content, then expects the next header. */
     private void endContent(ByteBuf in) {
-        if (left > 0 || headerBytes < Records.HEADER_BYTES) {
+        if (remainingBytes > 0 || headerBytes < FastCgiRecords.HEADER_BYTES) {
             return;
         }
         int count = Math.min(in.readableBytes(), padding);

@@ -12,41 +12,41 @@ final class RequestChannel extends VirtualChannel {
 
     private final SharedConnection connection;
 
-    private final int number;
+    private final int requestId;
 
-    private boolean begun;
-    private boolean waits = true;
+    private boolean started;
+    private boolean waitsForWritability = true;
 
-    RequestChannel(SharedConnection connection, Channel socket, int number) {
+    RequestChannel(SharedConnection connection, Channel socket, int requestId) {
         super(socket);
         this.connection = connection;
 
-        this.number = number;
+        this.requestId = requestId;
     }
 
     /** Returns the request id. */
-    int number() {
-        return number;
+    int requestId() {
+        return requestId;
     }
 
     /** Returns whether any record has been sent to the application. */
-    boolean hasBegun() {
-        return begun;
+    boolean hasStarted() {
+        return started;
     }
 
     /** Makes the next flush write everything even if the socket is not writable. Called before closing. */
     void stopWaiting() {
-        waits = false;
+        waitsForWritability = false;
     }
 
     /** Writes all buffers or none, because only a flush is guaranteed to end on a record boundary. */
     @Override
     protected void doWrite(ChannelOutboundBuffer written) {
         Channel socket = parent();
-        if (waits && !socket.isWritable()) {
+        if (waitsForWritability && !socket.isWritable()) {
             return;
         }
-        begun = true;
+        started = true;
         CompositeByteBuf records = alloc().compositeBuffer(Integer.MAX_VALUE);
         while (written.current() instanceof ByteBuf bytes) {
             records.addComponent(true, bytes.retain());

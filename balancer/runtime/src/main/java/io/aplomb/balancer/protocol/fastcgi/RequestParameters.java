@@ -51,7 +51,7 @@ final class RequestParameters {
     }
 
     /** Returns whether the request's path can name a script. */
-    static boolean suit(FastCgiApp app, HttpHead head) {
+    static boolean hasScriptName(FastCgiApp app, HttpHead head) {
         return ScriptName.of(app, pathOf(head.target())) != null;
     }
 
@@ -60,11 +60,11 @@ final class RequestParameters {
         RequestParameters parameters = new RequestParameters(app, head, context);
         parameters.writeFields(out);
         parameters.evaluateRules();
-        parameters.addUsual();
+        parameters.addDefaults();
         parameters.all.forEach(
                 (name, value) -> {
                     if (!value.isEmpty()) {
-                        Records.pair(out, name, value);
+                        FastCgiRecords.pair(out, name, value);
                     }
                 });
     }
@@ -80,14 +80,14 @@ final class RequestParameters {
                 (name, value) -> {
                     String lower = name.toLowerCase(Locale.ROOT);
                     if (lower.equals("content-type")) {
-                        Records.pair(out, "CONTENT_TYPE", value);
+                        FastCgiRecords.pair(out, "CONTENT_TYPE", value);
                     } else if (!lower.equals("content-length") && !hidden.contains(lower)) {
-                        Records.pair(out, "HTTP_" + capitals(lower), value);
+                        FastCgiRecords.pair(out, "HTTP_" + toParameterName(lower), value);
                     }
                 });
     }
 
-    private static String capitals(String name) {
+    private static String toParameterName(String name) {
         StringBuilder out = new StringBuilder(name.length());
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
@@ -117,42 +117,42 @@ final class RequestParameters {
         }
     }
 
-    private void addUsual() {
-        usual("GATEWAY_INTERFACE", "CGI/1.1");
-        usual("DOCUMENT_ROOT", app.documentRoot());
-        usual("REQUEST_URI", head.target());
-        usual("REQUEST_METHOD", head.method());
-        usual("SERVER_PROTOCOL", "HTTP/" + head.version());
-        usual("SERVER_SOFTWARE", SOFTWARE);
+    private void addDefaults() {
+        putDefault("GATEWAY_INTERFACE", "CGI/1.1");
+        putDefault("DOCUMENT_ROOT", app.documentRoot());
+        putDefault("REQUEST_URI", head.target());
+        putDefault("REQUEST_METHOD", head.method());
+        putDefault("SERVER_PROTOCOL", "HTTP/" + head.version());
+        putDefault("SERVER_SOFTWARE", SOFTWARE);
         addAddresses(context.clientConnection());
         addScript(all.getOrDefault("REQUEST_URI", ""));
     }
 
     private void addAddresses(ConnectionFacts client) {
         String host = head.firstValue(FieldName.HOST);
-        usual("SERVER_NAME", host.isEmpty() ? text(client.destination()) : host);
-        usual("SERVER_PORT", Integer.toString(client.destinationPort()));
-        usual("REMOTE_ADDR", text(client.source()));
-        usual("REMOTE_PORT", Integer.toString(client.sourcePort()));
-        usual("HTTPS", client.tls() == null ? "" : "on");
+        putDefault("SERVER_NAME", host.isEmpty() ? text(client.destination()) : host);
+        putDefault("SERVER_PORT", Integer.toString(client.destinationPort()));
+        putDefault("REMOTE_ADDR", text(client.source()));
+        putDefault("REMOTE_PORT", Integer.toString(client.sourcePort()));
+        putDefault("HTTPS", client.tls() == null ? "" : "on");
     }
 
     private void addScript(String target) {
         int query = target.indexOf('?');
-        usual("QUERY_STRING", query < 0 ? "" : target.substring(query + 1));
-        boolean given = all.containsKey("SCRIPT_NAME");
-        ScriptName name = given ? null : ScriptName.of(app, pathOf(target));
+        putDefault("QUERY_STRING", query < 0 ? "" : target.substring(query + 1));
+        boolean configured = all.containsKey("SCRIPT_NAME");
+        ScriptName name = configured ? null : ScriptName.of(app, pathOf(target));
         if (name != null) {
-            usual("SCRIPT_NAME", name.script());
-            usual("PATH_INFO", name.pathInfo());
+            putDefault("SCRIPT_NAME", name.script());
+            putDefault("PATH_INFO", name.pathInfo());
         }
         String root = all.getOrDefault("DOCUMENT_ROOT", "");
-        usual("SCRIPT_FILENAME", root + all.getOrDefault("SCRIPT_NAME", ""));
+        putDefault("SCRIPT_FILENAME", root + all.getOrDefault("SCRIPT_NAME", ""));
         String info = all.getOrDefault("PATH_INFO", "");
-        usual("PATH_TRANSLATED", info.isEmpty() ? "" : root + info);
+        putDefault("PATH_TRANSLATED", info.isEmpty() ? "" : root + info);
     }
 
-    private void usual(String name, String value) {
+    private void putDefault(String name, String value) {
         all.putIfAbsent(name, value);
     }
 
@@ -163,12 +163,12 @@ final class RequestParameters {
     /** Returns the path of a target without scheme, host and query, or an empty string. */
     private static String pathOf(String target) {
         int query = target.indexOf('?');
-        String whole = query < 0 ? target : target.substring(0, query);
-        if (whole.startsWith("/")) {
-            return whole;
+        String beforeQuery = query < 0 ? target : target.substring(0, query);
+        if (beforeQuery.startsWith("/")) {
+            return beforeQuery;
         }
-        int scheme = whole.indexOf("://");
-        int slash = scheme < 0 ? -1 : whole.indexOf('/', scheme + 3);
-        return slash < 0 ? "" : whole.substring(slash);
+        int scheme = beforeQuery.indexOf("://");
+        int slash = scheme < 0 ? -1 : beforeQuery.indexOf('/', scheme + 3);
+        return slash < 0 ? "" : beforeQuery.substring(slash);
     }
 }

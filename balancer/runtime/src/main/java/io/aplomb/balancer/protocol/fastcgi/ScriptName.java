@@ -29,14 +29,14 @@ record ScriptName(String script, String pathInfo) {
             rest = RegexGroups.text(found, 2);
         }
         // The application appends both to its document root.
-        if (climbs(script) || climbs(rest)) {
+        if (hasParentSegment(script) || hasParentSegment(rest)) {
             return null;
         }
         boolean indexed = app.index() != null && script.endsWith("/");
         return new ScriptName(indexed ? script + app.index() : script, rest);
     }
 
-    private static boolean climbs(String path) {
+    private static boolean hasParentSegment(String path) {
         return ("/" + path + "/").contains("/../");
     }
 

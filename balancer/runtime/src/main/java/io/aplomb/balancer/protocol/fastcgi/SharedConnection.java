@@ -36,7 +36,7 @@ public final class SharedConnection extends ByteToMessageDecoder {
     }
 
     private final Channel socket;
-    private final FastCgiApp.Sharing sharing;
+    private final FastCgiApp.Multiplexing sharing;
     private final Owner owner;
 
     /** Requests by id, until the application ends them. An aborted request still counts toward the limit. */
@@ -49,28 +49,28 @@ public final class SharedConnection extends ByteToMessageDecoder {
     private int openCount;
     private int pausedCount;
 
-    public SharedConnection(Channel socket, FastCgiApp.Sharing sharing, Owner owner) {
+    public SharedConnection(Channel socket, FastCgiApp.Multiplexing sharing, Owner owner) {
         this.socket = socket;
         this.sharing = sharing;
         this.owner = owner;
     }
 
     /** Starts the connection, once it is established and this handler is in the socket's pipeline. */
-    public void begin() {
-        if (!sharing.asks()) {
-            settle(Map.of());
+    public void start() {
+        if (!sharing.queriesValues()) {
+            applyLimits(Map.of());
             return;
         }
         ByteBuf names = Unpooled.buffer();
-        Records.pair(names, MAX_REQS, "");
-        Records.pair(names, MPXS_CONNS, "");
+        FastCgiRecords.pair(names, MAX_REQS, "");
+        FastCgiRecords.pair(names, MPXS_CONNS, "");
         ByteBuf record = socket.alloc().ioBuffer();
-        Records.header(record, Records.GET_VALUES, 0, names.readableBytes());
+        FastCgiRecords.header(record, FastCgiRecords.GET_VALUES, 0, names.readableBytes());
         ChannelFuture _ = socket.writeAndFlush(record.writeBytes(names), socket.voidPromise());
     }
 
     /** Returns whether the connection can take another request and is not stalled by a slow client. */
-    public boolean hasRoom() {
+    public boolean hasCapacity() {
         return socket.isActive() && pausedCount == 0 && requests.size() < maxRequests;
     }
 
@@ -93,8 +93,8 @@ public final class SharedConnection extends ByteToMessageDecoder {
     }
 
     void closed(RequestChannel channel) {
-        if (!channel.hasBegun()) {
-            requests.remove(channel.number(), channel);
+        if (!channel.hasStarted()) {
+            requests.remove(channel.requestId(), channel);
         }
         openCount--;
         if (openCount == 0) {
@@ -105,14 +105,14 @@ public final class SharedConnection extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         int at = in.readerIndex();
-        if (in.getByte(at) != Records.VERSION) {
+        if (in.getByte(at) != FastCgiRecords.VERSION) {
             in.skipBytes(in.readableBytes());
             ChannelFuture _ = ctx.close();
             return;
         }
-        if (in.isReadable(Records.HEADER_BYTES)) {
+        if (in.isReadable(FastCgiRecords.HEADER_BYTES)) {
             int size =
-                    Records.HEADER_BYTES
+                    FastCgiRecords.HEADER_BYTES
                             + in.getUnsignedShort(at + LENGTH)
                             + in.getUnsignedByte(at + PADDING);
             if (in.isReadable(size)) {
@@ -126,23 +126,23 @@ public final class SharedConnection extends ByteToMessageDecoder {
         int id = record.getUnsignedShort(ID);
         if (id == 0 && maxRequests == 0) {
             // Section 4.2: any other reply means that the application does not support the query.
-            settle(
-                    type == Records.GET_VALUES_RESULT
-                            ? Records.pairs(
+            applyLimits(
+                    type == FastCgiRecords.GET_VALUES_RESULT
+                            ? FastCgiRecords.pairs(
                                     record.slice(
-                                            Records.HEADER_BYTES, record.getUnsignedShort(LENGTH)))
+                                            FastCgiRecords.HEADER_BYTES, record.getUnsignedShort(LENGTH)))
                             : Map.of());
             return;
         }
         RequestChannel channel =
-                type == Records.END_REQUEST ? requests.remove(id) : requests.get(id);
+                type == FastCgiRecords.END_REQUEST ? requests.remove(id) : requests.get(id);
         if (channel != null && channel.isOpen()) {
             channel.pipeline().fireChannelRead(record.copy()).fireChannelReadComplete();
         }
     }
 
-    private void settle(Map<String, String> values) {
-        String most = values.getOrDefault(MAX_REQS, "");
+    private void applyLimits(Map<String, String> values) {
+        String limit = values.getOrDefault(MAX_REQS, "");
         boolean multiplexes =
                 values.containsKey(MPXS_CONNS)
                         ? values.get(MPXS_CONNS).equals("1")
@@ -150,8 +150,8 @@ public final class SharedConnection extends ByteToMessageDecoder {
         maxRequests =
                 multiplexes
                         ? Math.clamp(
-                                most.matches("[0-9]{1,9}")
-                                        ? Integer.parseInt(most)
+                                limit.matches("[0-9]{1,9}")
+                                        ? Integer.parseInt(limit)
                                         : sharing.maxRequests(),
                                 1,
                                 MAX_ID)

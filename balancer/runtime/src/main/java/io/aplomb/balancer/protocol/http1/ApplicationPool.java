@@ -7,7 +7,7 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.LoopPools;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Deadline;
-import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.Dialer;
 import io.aplomb.balancer.upstream.ServerHandler;
@@ -29,7 +29,7 @@ final class ApplicationPool {
     private record Key(ServerRuntime server, @Nullable String sharing) {}
 
     private final Loop loop;
-    private final Map<Key, List<Member>> members = new HashMap<>();
+    private final Map<Key, List<PooledConnection>> connections = new HashMap<>();
 
     private ApplicationPool(Loop loop) {
         this.loop = loop;
@@ -47,18 +47,18 @@ final class ApplicationPool {
             Dialer dialer,
             ServerHandler handler) {
         Key key = new Key(server, sharing);
-        for (Member member : members.getOrDefault(key, List.of())) {
-            if (member.connection().hasRoom()) {
-                member.serve(handler);
+        for (PooledConnection pooled : connections.getOrDefault(key, List.of())) {
+            if (pooled.connection().hasCapacity()) {
+                pooled.serve(handler);
                 return true;
             }
         }
-        Channel _ = dialer.open(server, stream, new Member(key, handler));
+        Channel _ = dialer.open(server, stream, new PooledConnection(key, handler));
         return false;
     }
 
     /** One pooled connection, from the start of connecting. */
-    private final class Member extends ServerHandler
+    private final class PooledConnection extends ServerHandler
             implements SharedConnection.Owner, LoopPools.Multiplexed {
         private final Key key;
         private final FastCgiApp application;
@@ -76,7 +76,7 @@ final class ApplicationPool {
         private @Nullable ChannelHandlerContext context;
         private @Nullable SharedConnection connection;
 
-        Member(Key key, ServerHandler first) {
+        PooledConnection(Key key, ServerHandler first) {
             this.key = key;
             this.first = first;
             this.application =
@@ -93,15 +93,15 @@ final class ApplicationPool {
             ChannelHandlerContext own = Check.present(context, "pipeline");
             connection =
                     new SharedConnection(
-                            own.channel(), Check.present(application.sharing(), "sharing"), this);
+                            own.channel(), Check.present(application.multiplexing(), "sharing"), this);
             own.pipeline().addBefore(own.name(), null, connection);
             loop.armIn(deadline, key.server().backendRuntime().config().timeouts().connectMs());
-            connection.begin();
+            connection.start();
         }
 
         @Override
         public void ready() {
-            members.computeIfAbsent(key, _ -> new ArrayList<>()).add(this);
+            connections.computeIfAbsent(key, _ -> new ArrayList<>()).add(this);
             serve(Check.present(first, "first request"));
             first = null;
         }
@@ -129,14 +129,14 @@ final class ApplicationPool {
         public void closeIfIdle() {
             loop.execute(
                     () -> {
-                        if (endIdleness()) {
+                        if (leaveIdlePool()) {
                             close();
                         }
                     });
         }
 
         /** Removes the connection from the idle pool and returns whether it was there. */
-        private boolean endIdleness() {
+        private boolean leaveIdlePool() {
             boolean was = key.server().pools().multiplexed().remove(this);
             if (was) {
                 key.server().idleConnections().decrement();
@@ -156,10 +156,10 @@ final class ApplicationPool {
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
             loop.forget(deadline);
-            endIdleness();
-            List<Member> siblings = members.get(key);
+            leaveIdlePool();
+            List<PooledConnection> siblings = connections.get(key);
             if (siblings != null && siblings.remove(this) && siblings.isEmpty()) {
-                members.remove(key);
+                connections.remove(key);
             }
             if (connection != null && first != null) {
                 failed(new IOException("no answer to FCGI_GET_VALUES"));
@@ -175,13 +175,13 @@ final class ApplicationPool {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            Faults.report(cause);
+            PipelineErrors.report(cause);
             close();
         }
 
         private void serve(ServerHandler handler) {
             loop.disarm(deadline);
-            endIdleness();
+            leaveIdlePool();
             connection().open().pipeline().addLast(handler);
             Channel socket = Check.present(context, "pipeline").channel();
             loop.execute(

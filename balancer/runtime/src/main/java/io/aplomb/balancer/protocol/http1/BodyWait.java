@@ -5,7 +5,7 @@ import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.model.Balance;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.routing.stream.StreamFigures;
+import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.BodyReader;
 import io.aplomb.http.Compliance;
@@ -49,11 +49,11 @@ final class BodyWait {
     }
 
     /** Starts the wait. The proxy answers {@code Expect: 100-continue} itself and does not forward the field (RFC 9110 section 10.1.1). */
-    void begin(ClientConnection client, HttpHead request, StreamFigures figures, long wantedBytes) {
-        atLeastBytes = wantedBytes;
-        boolean asks = request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
-        if (asks && request.remove(FieldName.EXPECT) > 0) {
-            figures.count(CONTINUE_COUNTED_BYTES);
+    void start(ClientConnection client, HttpHead request, StreamMetrics metrics, long requiredBytes) {
+        atLeastBytes = requiredBytes;
+        boolean expectsContinue = request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
+        if (expectsContinue && request.remove(FieldName.EXPECT) > 0) {
+            metrics.count(CONTINUE_COUNTED_BYTES);
             client.write(Unpooled.wrappedBuffer(CONTINUE));
             client.flush();
         }
@@ -66,12 +66,12 @@ final class BodyWait {
 
     /** Returns whether the whole body, the required number of bytes, or a full buffer has arrived. */
     boolean isEnough(
-            ClientConnection client, RequestUpload upload, HttpHead request, long wantedBytes) {
+            ClientConnection client, RequestUpload upload, HttpHead request, long requiredBytes) {
         if (!upload.hasBody() || isFull(client, request)) {
             return true;
         }
         Payload payload = payload(client, upload, request);
-        return payload.complete() || (wantedBytes > 0 && payload.length() >= wantedBytes);
+        return payload.complete() || (requiredBytes > 0 && payload.length() >= requiredBytes);
     }
 
     /** Returns whether the head and body fill one buffer, minus the rewrite reserve. */
@@ -85,7 +85,7 @@ final class BodyWait {
             return new CopiedPayload(new byte[0], true, 0);
         }
         BodyReader reader = new BodyReader();
-        reader.begin(Framing.ofRequest(request), request.contentLength(), Compliance.RELAXED);
+        reader.start(Framing.ofRequest(request), request.contentLength(), Compliance.RELAXED);
         ByteBuf waiting = client.input();
         byte[] bytes = waiting == null ? new byte[0] : unframed(reader, waiting.duplicate());
         boolean complete =

@@ -27,7 +27,7 @@ final class CachedDownload {
     private String trailers = "";
     private boolean compressing;
     private boolean chunked;
-    private boolean clientKeeps;
+    private boolean keepClient;
     private boolean pumping;
 
     CachedDownload(Exchange exchange, Stream stream) {
@@ -37,12 +37,12 @@ final class CachedDownload {
                 ResponseCompression.ofRequest(exchange.session(), stream, stream.requestBuffer());
     }
 
-    void begin() {
+    void start() {
         exchange.upload().discard(exchange.client());
         HttpHead head = stream.responseBuffer();
-        StoredBody body = Check.present(stream.ruleState().cache(), "cache").answer(head);
+        StoredBody body = Check.present(stream.ruleState().cache(), "cache").serve(head);
         Verdict verdict = body == null ? Verdict.Plain.FAILED : runRules(head, body);
-        if (body == null || !verdict.goesOn()) {
+        if (body == null || !verdict.continues()) {
             exchange.replaceResponse(verdict, false);
             return;
         }
@@ -78,7 +78,7 @@ final class CachedDownload {
         } else if (chunked) {
             sendText("0\r\n" + trailers + "\r\n");
         }
-        exchange.responseDone(false, clientKeeps);
+        exchange.responseDone(false, keepClient);
     }
 
     /** Releases resources when the exchange ends, successfully or not. */
@@ -92,9 +92,9 @@ final class CachedDownload {
         stream.timers().queueDone(stream.monotonicNs());
         stream.timers().connectDone(stream.monotonicNs());
         stream.responseArrived();
-        stream.figures().countHead(head);
-        byte[] beginning = body.segments().isEmpty() ? new byte[0] : body.segments().getFirst();
-        stream.responseBody(new CopiedPayload(beginning, true, head.contentLength()));
+        stream.metrics().countHead(head);
+        byte[] firstSegment = body.segments().isEmpty() ? new byte[0] : body.segments().getFirst();
+        stream.responseBody(new CopiedPayload(firstSegment, true, head.contentLength()));
         if (compression != null) {
             compression.decide(head, Framing.ofResponse(head, stream.clientMethod()));
         }
@@ -102,14 +102,14 @@ final class CachedDownload {
     }
 
     private void sendHead(HttpHead head) {
-        stream.figures().status(head.status());
+        stream.metrics().status(head.status());
 
-        clientKeeps = exchange.keepsClient() && !MessageHeads.isClosedByRule(head, stream);
-        MessageHeads.forClient(head, clientKeeps, stream.requestBuffer().minorVersion());
-        MessageHeads.spellForClient(head, stream);
-        stream.figures().headFollows(head.encodedBytes());
-        exchange.session().services().begun(stream);
-        exchange.responseBegins();
+        keepClient = exchange.keepsClient() && !MessageHeads.isClosedByRule(head, stream);
+        MessageHeads.forClient(head, keepClient, stream.requestBuffer().minorVersion());
+        MessageHeads.adjustCaseForClient(head, stream);
+        stream.metrics().headFollows(head.encodedBytes());
+        exchange.session().services().responseStarted(stream);
+        exchange.responseStarting();
         ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes());
         head.encodeTo(out);
 
@@ -117,9 +117,9 @@ final class CachedDownload {
     }
 
     private void send(ByteBuf segment) {
-        stream.figures().count(segment.readableBytes());
+        stream.metrics().count(segment.readableBytes());
         if (compressing) {
-            compressor().take(segment, segment.readableBytes());
+            compressor().compress(segment, segment.readableBytes());
             exchange.writeToClient(Check.present(compressor().flush(), "compressed segment"));
         } else if (chunked) {
             sendText(Integer.toHexString(segment.readableBytes()) + "\r\n");

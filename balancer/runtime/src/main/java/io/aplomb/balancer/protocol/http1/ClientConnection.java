@@ -1,11 +1,11 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.listener.Arrival;
+import io.aplomb.balancer.listener.ConnectionSetup;
 import io.aplomb.balancer.listener.EndOfOutput;
-import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.EntryPoint;
 import io.aplomb.balancer.listener.HandshakeError;
 import io.aplomb.balancer.listener.HttpUpgrade;
-import io.aplomb.balancer.listener.Input;
+import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.LiveSession;
 import io.aplomb.balancer.listener.LiveSessions;
 import io.aplomb.balancer.listener.ProxyHeader;
@@ -20,7 +20,7 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Deadline;
-import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.transport.TcpSockets;
@@ -70,14 +70,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private final Loop loop;
-    private Entrance entrance;
+    private EntryPoint entryPoint;
     private HeadParser parser;
     private final ExchangeLoan loan;
     private final Deadline deadline =
             new Deadline() {
                 @Override
                 protected void expired(long nowMs) {
-                    timeIsOver();
+                    onTimeout();
                 }
             };
 
@@ -89,43 +89,43 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private boolean advancing;
     private boolean ackDelayed;
     private int requests;
-    private boolean leaving;
+    private boolean closeRequested;
 
     /** Unsent bytes of the last response at the previous timeout. */
-    private long untakenBytes;
+    private long unsentAtTimeoutBytes;
 
     /** Whether the handshakes that precede HTTP are complete. */
-    private boolean greeted;
+    private boolean handshakeDone;
 
     private @Nullable MinimumRate minimumRate;
     private final PrivateConnections privateConnections = new PrivateConnections();
 
-    private final Multiplexing http2;
+    private final Http2Takeover http2;
 
     /** The HTTP/2 connection whose streams this handler serves, or null for HTTP/1. */
-    private final @Nullable Stream carrier;
+    private final @Nullable Stream parentConnection;
 
-    /** Creates the handler of an accepted connection. @param entrance the entry point at which the connection holds a slot @param http2 takes over the connection if the client uses HTTP/2 */
-    public ClientConnection(Entrance entrance, Multiplexing http2) {
-        this(entrance, http2, null, new ClientSession(entrance.session().world()));
+    /** Creates the handler of an accepted connection. @param entryPoint the entry point at which the connection holds a slot @param http2 takes over the connection if the client uses HTTP/2 */
+    public ClientConnection(EntryPoint entryPoint, Http2Takeover http2) {
+        this(entryPoint, http2, null, new ClientSession(entryPoint.session().environment()));
     }
 
-    /** Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1 exchange. @param carrier the state of the HTTP/2 connection, which outlives the stream */
-    public static ClientConnection ofStream(Entrance entrance, Stream carrier) {
-        ClientSession own = new ClientSession(entrance.session().world());
-        return new ClientConnection(entrance, Multiplexing.NEVER, carrier, own);
+    /** Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1 exchange. @param parentConnection the state of the HTTP/2 connection, which outlives the stream */
+    public static ClientConnection ofStream(EntryPoint entryPoint, Stream parentConnection) {
+        ClientSession own = new ClientSession(entryPoint.session().environment());
+        return new ClientConnection(entryPoint, Http2Takeover.NEVER, parentConnection, own);
     }
 
     /** Takes a connection over from TCP mode. */
-    public static void upgrade(HttpUpgrade from, Multiplexing http2) {
+    public static void upgrade(HttpUpgrade from, Http2Takeover http2) {
         ClientConnection connection =
-                new ClientConnection(from.entrance(), http2, null, from.stream().session());
-        connection.loan.goOn(from);
-        connection.greeted = true;
+                new ClientConnection(from.entryPoint(), http2, null, from.stream().session());
+        connection.loan.continueFrom(from);
+        connection.handshakeDone = true;
         connection.input = from.read();
-        from.former().pipeline().replace(from.former().handler(), null, connection);
-        if (from.http2() || connection.speaksHttp2()) {
-            connection.giveUpToHttp2();
+        from.previous().pipeline().replace(from.previous().handler(), null, connection);
+        if (from.http2() || connection.negotiatedHttp2()) {
+            connection.handOverToHttp2();
             return;
         }
         connection.armForRequest();
@@ -137,26 +137,26 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private ClientConnection(
-            Entrance entrance,
-            Multiplexing http2,
-            @Nullable Stream carrier,
+            EntryPoint entryPoint,
+            Http2Takeover http2,
+            @Nullable Stream parentConnection,
             ClientSession session) {
         this.http2 = http2;
-        this.carrier = carrier;
-        this.ackDelayed = carrier == null && entrance.delaysFirstAck();
-        this.loop = entrance.session().loop();
+        this.parentConnection = parentConnection;
+        this.ackDelayed = parentConnection == null && entryPoint.delaysFirstAck();
+        this.loop = entryPoint.session().loop();
         this.loan = new ExchangeLoan(this, session);
-        configure(entrance);
+        configure(entryPoint);
     }
 
     /** Initializes everything that depends on the configuration. */
-    private void configure(Entrance entrance) {
-        HeadLimits limits = entrance.session().headLimits();
-        this.entrance = entrance;
-        boolean relaxed = entrance.frontend().config().http().acceptInvalidRequest();
+    private void configure(EntryPoint entryPoint) {
+        HeadLimits limits = entryPoint.session().headLimits();
+        this.entryPoint = entryPoint;
+        boolean relaxed = entryPoint.frontend().config().http().acceptInvalidRequest();
         Compliance compliance = relaxed ? Compliance.RELAXED : Compliance.STRICT;
         this.parser =
-                carrier == null
+                parentConnection == null
                         ? HeadParser.ofRequests(limits, compliance)
                         : HeadParser.ofTranslatedRequests(limits, compliance);
     }
@@ -178,14 +178,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         output = new Output(ctx);
-        LiveSessions.of(entrance.session()).add(this);
-        if (greeted) {
+        LiveSessions.of(entryPoint.session()).add(this);
+        if (handshakeDone) {
             return;
         }
-        if (carrier != null) {
-            greeted = true;
-            stream().openWithin(entrance.listener(), carrier);
-        } else if (Arrival.begin(ctx, entrance, stream())) {
+        if (parentConnection != null) {
+            handshakeDone = true;
+            stream().openWithin(entryPoint.listener(), parentConnection);
+        } else if (ConnectionSetup.start(ctx, entryPoint, stream())) {
             loop.armIn(deadline, timeouts().clientMs());
         } else {
             abort();
@@ -194,10 +194,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        if (Arrival.complete(ctx, stream())) {
-            greeted = true;
-            if (speaksHttp2()) {
-                giveUpToHttp2();
+        if (ConnectionSetup.complete(ctx, stream())) {
+            handshakeDone = true;
+            if (negotiatedHttp2()) {
+                handOverToHttp2();
             } else {
                 armForRequest();
             }
@@ -214,7 +214,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         count(Counter.H1_BYTES_IN, bytes);
-        input = Input.append(input, bytes);
+        input = InputBuffers.append(input, bytes);
         advance();
     }
 
@@ -251,28 +251,28 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             header.applyTo(loan.session().client());
         } else if (event instanceof HandshakeError error) {
             loan.session().client().error(error.code(), error.text());
-        } else if (event instanceof BadRequest how && phase == Phase.IDLE) {
-            unfinished().withheld(how);
+        } else if (event instanceof BadRequest badRequest && phase == Phase.IDLE) {
+            unfinished().undelivered(badRequest);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        handshakeFailed(Arrival.Ending.CLOSED);
-        gone();
+        handshakeFailed(ConnectionSetup.Failure.CLOSED);
+        onConnectionLost();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        Faults.report(cause);
-        handshakeFailed(Arrival.Ending.BROKEN);
-        gone();
+        PipelineErrors.report(cause);
+        handshakeFailed(ConnectionSetup.Failure.BROKEN);
+        onConnectionLost();
     }
 
     /** Reports a connection that ends during its handshakes. */
-    private void handshakeFailed(Arrival.Ending ending) {
-        if (!greeted && phase == Phase.IDLE && output != null) {
-            Arrival.failed(context(), entrance, stream(), ending);
+    private void handshakeFailed(ConnectionSetup.Failure ending) {
+        if (!handshakeDone && phase == Phase.IDLE && output != null) {
+            ConnectionSetup.failed(context(), entryPoint, stream(), ending);
         }
     }
 
@@ -283,22 +283,22 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         inputEnded = true;
         switch (phase) {
             case IDLE -> {
-                handshakeFailed(Arrival.Ending.CLOSED);
-                if (greeted && requests == 0) {
+                handshakeFailed(ConnectionSetup.Failure.CLOSED);
+                if (handshakeDone && requests == 0) {
                     unfinished().ended();
                 } else {
-                    closeWhenTaken();
+                    closeWhenSent();
                 }
             }
             case HEAD -> unfinished().ended();
             case EXCHANGE -> exchange().clientEnded();
-            case CLOSING -> closeWhenTaken();
+            case CLOSING -> closeWhenSent();
             case CLOSED -> {}
         }
     }
 
     /** Closes after the last response is sent, since a half-closed client can still read it. */
-    private void closeWhenTaken() {
+    private void closeWhenSent() {
         if (requests > 0 && pendingBytes() > 0) {
             closeAfterFlush();
         } else {
@@ -307,7 +307,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Handles a connection that is broken in both directions. */
-    private void gone() {
+    private void onConnectionLost() {
         inputEnded = true;
         switch (phase) {
             case IDLE, CLOSING -> abort();
@@ -316,7 +316,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 abort();
             }
             case EXCHANGE -> {
-                exchange().clientGone();
+                exchange().clientLost();
                 abort();
             }
             case CLOSED -> {}
@@ -335,7 +335,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             while (more) {
                 more =
                         switch (phase) {
-                            case IDLE -> beginHead();
+                            case IDLE -> startHead();
                             case HEAD -> readHead();
                             case EXCHANGE -> {
                                 exchange().clientRead();
@@ -349,7 +349,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    private boolean beginHead() {
+    private boolean startHead() {
         releaseConsumedInput();
         if (input == null) {
             return false;
@@ -359,8 +359,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             pauseReading();
             return false;
         }
-        takeNewestConfiguration();
-        if (carrier != null) {
+        useNewestConfiguration();
+        if (parentConnection != null) {
             stream().timers().accepted(stream().wallClockUs(), loop.nowNs());
         }
         stream().timers().firstByte(loop.nowNs());
@@ -373,13 +373,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Switches to the newest configuration if a reload has happened since the last request. */
-    private void takeNewestConfiguration() {
-        Entrance newest = entrance.newest();
-        if (newest != entrance) {
-            entrance.left();
+    private void useNewestConfiguration() {
+        EntryPoint newest = entryPoint.newest();
+        if (newest != entryPoint) {
+            entryPoint.releaseSlot();
             configure(newest);
             loan.followReload();
-            newest.taken();
+            newest.acquireSlot();
         }
     }
 
@@ -400,10 +400,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 return false;
             }
             case ERROR -> {
-                boolean fresh = requests == 0 && http2 != Multiplexing.NEVER;
+                boolean fresh = requests == 0 && http2 != Http2Takeover.NEVER;
                 if (fresh
-                        && Http2Signs.isPreface(entrance, loan.session().client(), parser, bytes)) {
-                    giveUpToHttp2();
+                        && Http2Detection.isPreface(entryPoint, loan.session().client(), parser, bytes)) {
+                    handOverToHttp2();
                     return false;
                 }
                 MalformedHeads.capture(stream(), null, parser, bytes);
@@ -418,26 +418,26 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 loop.disarm(deadline);
                 phase = Phase.EXCHANGE;
                 requests++;
-                exchange().begin(carrier == null && requests == 1);
+                exchange().start(parentConnection == null && requests == 1);
                 releaseConsumedInput();
             }
         }
         return phase == Phase.IDLE;
     }
 
-    private boolean speaksHttp2() {
-        return http2 != Multiplexing.NEVER
-                && Http2Signs.isAgreed(entrance, loan.session().client());
+    private boolean negotiatedHttp2() {
+        return http2 != Http2Takeover.NEVER
+                && Http2Detection.isNegotiated(entryPoint, loan.session().client());
     }
 
-    private void giveUpToHttp2() {
-        ChannelHandlerContext former = context();
+    private void handOverToHttp2() {
+        ChannelHandlerContext previous = context();
         ByteBuf read = input;
         input = null;
         phase = Phase.CLOSED;
-        LiveSessions.of(entrance.session()).remove(this);
+        LiveSessions.of(entryPoint.session()).remove(this);
         loop.forget(deadline);
-        http2.takeOver(former, entrance, loan.takeStream(), read);
+        http2.takeOver(previous, entryPoint, loan.detachStream(), read);
     }
 
     /** Called when the exchange has ended and been logged. */
@@ -445,16 +445,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (phase == Phase.CLOSED) {
             return;
         }
-        untakenBytes = 0;
+        unsentAtTimeoutBytes = 0;
         boolean lastOne = !keep || (inputEnded && bufferedBytes() == 0) || output().isRemoved();
-        loan.requestOver(lastOne);
+        loan.requestEnded(lastOne);
         if (lastOne) {
             closeAfterFlush();
             return;
         }
         phase = Phase.IDLE;
         resumeReading();
-        if (carrier == null) {
+        if (parentConnection == null) {
             armForRequest();
         } else {
             dropInput();
@@ -472,7 +472,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     // ---- time
 
     private Timeouts timeouts() {
-        return entrance.frontend().config().timeouts();
+        return entryPoint.frontend().config().timeouts();
     }
 
     /** Arms the timeout for the first byte of a request. */
@@ -505,36 +505,36 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     /** Returns whether the request body is waiting only for the client. */
-    boolean owesBody() {
+    boolean isAwaitingBodyFromClient() {
         return reading && phase == Phase.EXCHANGE && exchange().awaitsBody();
     }
 
-    void sendsTooSlowly() {
+    void onUploadTooSlow() {
         exchange().clientTimedOut();
     }
 
     /** Resets the connection, which frees the data that the kernel has queued for it. */
-    void readsTooSlowly() {
+    void onDownloadTooSlow() {
         Connections.resetOnClose(channel());
         exchange().clientTimedOut();
-        gone();
+        onConnectionLost();
     }
 
-    private void timeIsOver() {
+    private void onTimeout() {
         long pending =
                 requests > 0 && (phase == Phase.IDLE || phase == Phase.CLOSING)
                         ? pendingBytes()
                         : 0;
-        if (pending > 0 && pending != untakenBytes) {
+        if (pending > 0 && pending != unsentAtTimeoutBytes) {
             // Not idle yet: "timeout client" also applies to the end of a response.
-            untakenBytes = pending;
+            unsentAtTimeoutBytes = pending;
             loop.armIn(deadline, Math.max(LINGER_MS, timeouts().clientMs()));
             return;
         }
         switch (phase) {
             case IDLE -> {
-                if (requests > 0 || !greeted) {
-                    handshakeFailed(Arrival.Ending.TIMEOUT);
+                if (requests > 0 || !handshakeDone) {
+                    handshakeFailed(ConnectionSetup.Failure.TIMEOUT);
                     abort();
                 } else {
                     unfinished().timedOut(false);
@@ -558,13 +558,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
-    public Entrance entrance() {
-        return entrance;
+    public EntryPoint entryPoint() {
+        return entryPoint;
     }
 
     /** Returns whether the connection must close after the current request. */
-    boolean isUnwanted() {
-        return leaving || entrance.isClosed();
+    boolean mustClose() {
+        return closeRequested || entryPoint.isClosed();
     }
 
     int bufferedBytes() {
@@ -593,7 +593,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     PrivateConnections privateConnections() {
-        return carrier == null ? privateConnections : PrivateConnections.of(channel().parent());
+        return parentConnection == null ? privateConnections : PrivateConnections.of(channel().parent());
     }
 
     // ---- output
@@ -620,8 +620,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void count(Counter counter, Object message) {
-        if (carrier == null && message instanceof ByteBuf bytes) {
-            entrance.frontend().counters().add(loop.index(), counter, bytes.readableBytes());
+        if (parentConnection == null && message instanceof ByteBuf bytes) {
+            entryPoint.frontend().counters().add(loop.index(), counter, bytes.readableBytes());
         }
     }
 
@@ -648,12 +648,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Closes after pending writes. If the client may still be sending, drains its input for a while, because closing with unread input makes the kernel send a reset. */
     private void closeAfterFlush() {
-        boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.isThrough());
+        boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.hasClientFinished());
         dropInput();
         phase = Phase.CLOSING;
-        long patienceMs = maySend ? LINGER_MS : timeouts().clientMs();
-        loop.armIn(deadline, patienceMs > 0 ? patienceMs : LINGER_MS);
-        if (carrier != null) {
+        long timeoutMs = maySend ? LINGER_MS : timeouts().clientMs();
+        loop.armIn(deadline, timeoutMs > 0 ? timeoutMs : LINGER_MS);
+        if (parentConnection != null) {
             EndOfOutput.send(channel());
             afterFlush(_ -> abort());
         } else if (maySend) {
@@ -674,11 +674,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void endWhenIdle() {
-        leaving = true;
+        closeRequested = true;
         // The first request may already be in flight, and a client would not retry it.
         if (phase == Phase.IDLE
                 && requests > 0
-                && !entrance.frontend().config().http().idleCloseOnResponse()) {
+                && !entryPoint.frontend().config().http().idleCloseOnResponse()) {
             closeAfterFlush();
         }
     }
@@ -696,8 +696,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                                 SessionView.Side.of(
                                         channel(),
                                         bufferedBytes(),
-                                        stream().figures().bytesFromClient(),
-                                        loop.leftMs(deadline)))
+                                        stream().metrics().bytesFromClient(),
+                                        loop.remainingMs(deadline)))
                 : null;
     }
 
@@ -718,9 +718,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
-    public void cut() {
+    public void terminate() {
         if (phase == Phase.EXCHANGE) {
-            exchange().cut();
+            exchange().kill();
         } else {
             abort();
         }
@@ -732,19 +732,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         phase = Phase.CLOSED;
-        LiveSessions.of(entrance.session()).remove(this);
+        LiveSessions.of(entryPoint.session()).remove(this);
         loop.forget(deadline);
         dropInput();
         loan.close();
         privateConnections.close();
-        entrance.left();
+        entryPoint.releaseSlot();
         if (output != null) {
             ChannelFuture _ = context().flush().close();
         }
     }
 
     /** Closes after writing a truncated response, whose framing reveals the truncation to the client. */
-    void closeCut() {
+    void closeTruncated() {
         closeAfterFlush();
     }
 

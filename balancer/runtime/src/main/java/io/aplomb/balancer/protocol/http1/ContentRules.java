@@ -24,9 +24,9 @@ final class ContentRules {
         DROP
     }
 
-    /** Runs the request rules. @param patienceMs how much longer a rule may wait for more of the body */
-    static Outcome onRequest(Proxy proxy, Stream stream, long patienceMs) {
-        stream.inputFinal(patienceMs <= 0);
+    /** Runs the request rules. @param timeoutMs how much longer a rule may wait for more of the body */
+    static Outcome onRequest(Proxy proxy, Stream stream, long timeoutMs) {
+        stream.inputFinal(timeoutMs <= 0);
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
         stream.inputFinal(true);
         return switch (verdict) {
@@ -39,7 +39,7 @@ final class ContentRules {
                     FAILED ->
                     Outcome.PASS;
             case MORE_INPUT -> {
-                stream.ruleState().pause(new RulePause.Input(patienceMs));
+                stream.ruleState().pause(new RulePause.Input(timeoutMs));
                 yield Outcome.PAUSE;
             }
             case PAUSE -> Outcome.PAUSE;
@@ -49,7 +49,7 @@ final class ContentRules {
     }
 
     /** Returns whether the response rules can inspect the response. */
-    static boolean readResponses(Stream stream) {
+    static boolean inspectsResponses(Stream stream) {
         return stream.backendConfig().rules().responseInspectDelayMs() > 0;
     }
 
@@ -76,7 +76,7 @@ final class ContentRules {
             case REJECT -> Outcome.CLOSE;
             case SILENT_DROP -> Outcome.DROP;
             // A response that has already arrived is still forwarded.
-            case CLOSE -> readResponses(stream) ? Outcome.PASS : Outcome.NO_RESPONSE;
+            case CLOSE -> inspectsResponses(stream) ? Outcome.PASS : Outcome.NO_RESPONSE;
         };
     }
 }

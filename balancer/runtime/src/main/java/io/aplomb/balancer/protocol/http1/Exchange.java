@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.listener.Accounts;
+import io.aplomb.balancer.listener.ByteAccounting;
 import io.aplomb.balancer.listener.RuleWait;
 import io.aplomb.balancer.listener.SessionContext;
 import io.aplomb.balancer.listener.SessionView;
@@ -15,12 +15,12 @@ import io.aplomb.balancer.routing.rules.RequestPhases;
 import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.rules.Verdict.Plain;
 import io.aplomb.balancer.routing.stream.Stream;
-import io.aplomb.balancer.routing.stream.StreamFigures;
+import io.aplomb.balancer.routing.stream.StreamMetrics;
 import io.aplomb.balancer.routing.stream.Termination.Phase;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.RunQueue;
@@ -66,14 +66,14 @@ final class Exchange implements Dispatch.Owner {
     private final RequestRules rules;
     private final RuleWait ruleWait;
     private final ExchangeTimeouts timeouts;
-    private final ExchangePatience patience;
-    private final Accounts accounts = new Accounts();
+    private final ExchangeDeadlines deadlines;
+    private final ByteAccounting byteAccounting = new ByteAccounting();
     private final ServerLease lease;
     private final Deadline deadline =
             new Deadline() {
                 @Override
                 protected void expired(long nowMs) {
-                    timeIsOver();
+                    onTimeout();
                 }
             };
 
@@ -94,13 +94,13 @@ final class Exchange implements Dispatch.Owner {
         this.session = session;
         this.loop = session.loop();
         this.stream = stream;
-        this.dispatch = new Dispatch(loop, stream, session.newWish(), session.services(), this);
+        this.dispatch = new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.upload = new RequestUpload(session.bufferBytes());
         this.download =
                 new ResponseDownload(this, dispatch, session, stream, stream.responseBuffer());
         this.lease = new ServerLease(this, session, stream);
         this.timeouts = new ExchangeTimeouts(stream);
-        this.patience = new ExchangePatience(loop, stream, timeouts, upload, lease, deadline);
+        this.deadlines = new ExchangeDeadlines(loop, stream, timeouts, upload, lease, deadline);
         this.bodyWait = new BodyWait(session.headLimits().maxHeadBytes());
         this.rules = new RequestRules(this, stream, download, bodyWait);
         this.ruleWait = new RuleWait(session, stream, this::continueAfterPause);
@@ -111,7 +111,7 @@ final class Exchange implements Dispatch.Owner {
         client = borrower;
         // A request rejected at its head starts no body and would otherwise count the previous
         // one.
-        upload.begin(BodyKind.NONE, 0, Compliance.STRICT);
+        upload.start(BodyKind.NONE, 0, Compliance.STRICT);
     }
 
     /** Returns whether no state of the last request remains, so that another client can use it. */
@@ -158,18 +158,18 @@ final class Exchange implements Dispatch.Owner {
     // ---- the request
 
     /** Starts the exchange once the request head is complete and the upload is initialized. */
-    void begin(boolean first) {
+    void start(boolean first) {
         firstOnConnection = first;
         unreadBodyLeft = false;
 
         stream.requestArrived();
-        stream.beginTask(loop.runQueue(), client.channel());
-        rules.begin();
+        stream.startTask(loop.runQueue(), client.channel());
+        rules.start();
         HttpHead head = request();
-        StreamFigures figures = stream.figures();
-        figures.requestNumber(stream.world().nextRequestNumber());
-        HopFields.received(head);
-        figures.addFromClient(HtxSizes.counted(head));
+        StreamMetrics metrics = stream.metrics();
+        metrics.requestNumber(stream.environment().nextRequestNumber());
+        HopFields.afterReceive(head);
+        metrics.addFromClient(HtxSizes.countedBytes(head));
 
         runRules();
     }
@@ -178,7 +178,7 @@ final class Exchange implements Dispatch.Owner {
         state = ExchangeState.RULES;
         Verdict verdict = rules.run();
         if (verdict == null) {
-            answer(ErrorKind.NO_BACKEND);
+            respondWithError(ErrorKind.NO_BACKEND);
         } else {
             apply(verdict);
         }
@@ -191,25 +191,25 @@ final class Exchange implements Dispatch.Owner {
                 return false;
             }
 
-            case CLOSE -> reply(PreparedReply.SILENCE);
+            case CLOSE -> reply(PreparedReply.SILENT_CLOSE);
             case DROP -> silentDrop();
-            case NO_RESPONSE -> answer(ErrorKind.EMPTY_RESPONSE);
+            case NO_RESPONSE -> respondWithError(ErrorKind.EMPTY_RESPONSE);
         }
         return true;
     }
 
     private void apply(Verdict verdict) {
         client.requireRate(stream.ruleState().minRate());
-        EarlyAnswers.send(this, stream);
+        EarlyHintsSender.send(this, stream);
         switch (verdict) {
             case Plain.PAUSE -> pause();
             case Plain.CONTINUE, Plain.ALLOW -> {
                 if (!upload.limit(stream.ruleState().maxBodyBytes())) {
-                    answer(ErrorKind.BODY_TOO_LARGE);
+                    respondWithError(ErrorKind.BODY_TOO_LARGE);
                     return;
                 }
                 state = ExchangeState.DISPATCHING;
-                dispatch.begin(Check.present(stream.backendRuntime(), "backend"));
+                dispatch.start(Check.present(stream.backendRuntime(), "backend"));
             }
             case Plain.CLOSE -> {
                 StreamChannel.rejectOnClose(client.channel());
@@ -226,9 +226,9 @@ final class Exchange implements Dispatch.Owner {
             case Verdict.Statistics(Proxy proxy) -> statistics(proxy);
             case Verdict.Cached _ -> download.fromCache();
             case Verdict.Metrics(boolean stub) ->
-                    page(session.services().metrics(stream, stub, mayKeepClient()));
+                    sendPage(session.services().metrics(stream, stub, mayKeepClient()));
             case Verdict.Deny _,
-                    Verdict.Answer _,
+                    Verdict.Return _,
                     Verdict.Redirect _,
                     Verdict.ServerRedirect _,
                     Verdict.Authenticate _,
@@ -240,28 +240,28 @@ final class Exchange implements Dispatch.Owner {
     /** Serves the statistics page. The rules have already waited for any form body. */
     private void statistics(Proxy proxy) {
         upload.discard(client);
-        page(session.services().statistics(proxy, stream, mayKeepClient()));
+        sendPage(session.services().statistics(proxy, stream, mayKeepClient()));
     }
 
-    private void page(PreparedReply page) {
+    private void sendPage(PreparedReply page) {
         reply(PageCompression.of(page, session, stream));
     }
 
     private void waitForBody(long timeMs, long atLeastBytes) {
-        bodyWait.begin(client, request(), stream.figures(), atLeastBytes);
+        bodyWait.start(client, request(), stream.metrics(), atLeastBytes);
         if (bodyWait.isEnough(client, upload, request(), atLeastBytes)) {
             continueWithBody();
             return;
         }
         state = ExchangeState.WAITING_FOR_BODY;
 
-        patience.beginBodyWait(timeMs);
-        patience.awaitRequestBody();
+        deadlines.startBodyWait(timeMs);
+        deadlines.awaitRequestBody();
     }
 
     private void continueWithBody() {
-        if (!upload.beginsWell(client.input())) {
-            answer(ErrorKind.BAD_REQUEST);
+        if (!upload.hasValidStart(client.input())) {
+            respondWithError(ErrorKind.BAD_REQUEST);
             return;
         }
         loop.disarm(deadline);
@@ -273,7 +273,7 @@ final class Exchange implements Dispatch.Owner {
 
     private void pause() {
         state = ExchangeState.PAUSED;
-        ruleWait.begin();
+        ruleWait.start();
     }
 
     private void continueAfterPause() {
@@ -298,17 +298,17 @@ final class Exchange implements Dispatch.Owner {
         return request().isPersistent()
                 && ConnectionModes.keepClients(stream)
                 && !session.isStopping()
-                && !client.isUnwanted();
+                && !client.mustClose();
     }
 
     /** Ends the exchange with an error response, or aborts it if a response has already started. */
-    void answer(ErrorKind kind) {
+    void respondWithError(ErrorKind kind) {
         if (state == ExchangeState.FORWARDING) {
             abandon(kind);
             return;
         }
         upload.discard(client);
-        reply(kind.answer(stream, stream.requestHead() != null && mayKeepClient()));
+        reply(kind.recordAndReply(stream, stream.requestHead() != null && mayKeepClient()));
     }
 
     /** Replies as a verdict demands. The buffered body is discarded, but the reply can still read it. */
@@ -323,11 +323,11 @@ final class Exchange implements Dispatch.Owner {
     void reply(PreparedReply reply) {
         releaseServer(false);
         if (reply.status() >= 0) {
-            stream.figures().status(reply.status());
+            stream.metrics().status(reply.status());
         }
         byte[] bytes = reply.bytes();
         if (bytes.length > 0) {
-            stream.figures().headFollows(reply.headBytes());
+            stream.metrics().headFollows(reply.headBytes());
             ByteBuf out = loop.sendBuffer(bytes.length).writeBytes(bytes);
             writeToClient(out);
         }
@@ -340,9 +340,9 @@ final class Exchange implements Dispatch.Owner {
         kind.record(stream);
         releaseServer(false);
         finishLog();
-        if (download.isVisiblyCut()) {
+        if (download.isTruncationDetectable()) {
             client.flush();
-            client.closeCut();
+            client.closeTruncated();
         } else {
             client.reset();
         }
@@ -363,11 +363,11 @@ final class Exchange implements Dispatch.Owner {
                 if (bodyWait.isEnough(client, upload, request(), bodyWait.atLeastBytes())) {
                     continueWithBody();
                 } else {
-                    patience.awaitRequestBody();
+                    deadlines.awaitRequestBody();
                 }
             }
             case AWAITING_RESPONSE, FORWARDING -> pumpUpload();
-            case PAUSED -> ruleWait.inputCame();
+            case PAUSED -> ruleWait.onInput();
             case IDLE, RULES, TARPIT, DISPATCHING -> {}
         }
         if (client.bufferedBytes() >= session.bufferBytes()) {
@@ -389,14 +389,14 @@ final class Exchange implements Dispatch.Owner {
             upload.discard(client);
         }
         if (!upload.pump(client, server())) {
-            answer(upload.failure());
+            respondWithError(upload.failure());
             // A server event triggered this call, so no client read completion will flush.
             client.flush();
             return;
         }
         upload.count(stream);
-        if (upload.isCut(client)) {
-            endGone(ErrorKind.CLIENT_ABORTED);
+        if (upload.isTruncated(client)) {
+            abortWith(ErrorKind.CLIENT_ABORTED);
         } else if (!download.endsWithUpload()) {
             armTimers();
         }
@@ -407,30 +407,30 @@ final class Exchange implements Dispatch.Owner {
         switch (state) {
             case WAITING_FOR_BODY -> {
                 rules.bodyAborted();
-                endGone(ErrorKind.REQUEST_ABORTED);
+                abortWith(ErrorKind.REQUEST_ABORTED);
             }
-            case PAUSED -> endGone(ErrorKind.REQUEST_ABORTED);
-            case TARPIT -> timeIsOver();
+            case PAUSED -> abortWith(ErrorKind.REQUEST_ABORTED);
+            case TARPIT -> onTimeout();
             case DISPATCHING -> {
-                if (upload.isCut(client) || stream.backendConfig().http().abortOnClose()) {
-                    endGone(dispatch.abortedHere());
+                if (upload.isTruncated(client) || stream.backendConfig().http().abortOnClose()) {
+                    abortWith(dispatch.clientAbortError());
                 }
             }
             case AWAITING_RESPONSE -> {
-                boolean cut = upload.isCut(client);
+                boolean cut = upload.isTruncated(client);
                 if (cut && request().majorVersion() == 1) {
-                    endGone(ErrorKind.CLIENT_ABORTED);
+                    abortWith(ErrorKind.CLIENT_ABORTED);
                 } else if (cut || stream.backendConfig().http().abortOnClose()) {
-                    answer(ErrorKind.RESPONSE_ABORTED);
+                    respondWithError(ErrorKind.RESPONSE_ABORTED);
                 }
             }
             case FORWARDING -> {
                 if (upload.isTunnel()) {
                     endTunnelInput();
-                } else if (upload.isCut(client)
+                } else if (upload.isTruncated(client)
                         ? !download.endsWithUpload()
                         : stream.backendConfig().http().abortOnClose()) {
-                    endGone(ErrorKind.CLIENT_ABORTED);
+                    abortWith(ErrorKind.CLIENT_ABORTED);
                 }
             }
             case IDLE, RULES -> {}
@@ -444,11 +444,11 @@ final class Exchange implements Dispatch.Owner {
     }
 
     /** Handles a broken client connection. */
-    void clientGone() {
-        endGone(state.brokenByClient(dispatch, stream));
+    void clientLost() {
+        abortWith(state.clientAbortError(dispatch, stream));
     }
 
-    private void endGone(ErrorKind kind) {
+    private void abortWith(ErrorKind kind) {
         if (state == ExchangeState.IDLE) {
             return;
         }
@@ -462,12 +462,12 @@ final class Exchange implements Dispatch.Owner {
     void shutDown(ErrorKind reason) {
         switch (state) {
             case IDLE -> {}
-            case RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> endGone(reason);
+            case RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> abortWith(reason);
             case DISPATCHING -> {
                 if (dispatch.phase() == Phase.QUEUE) {
                     reason.recordAt(Phase.QUEUE, stream);
                 }
-                endGone(reason);
+                abortWith(reason);
             }
             case AWAITING_RESPONSE -> {
                 reason.recordAt(Phase.HEADERS, stream);
@@ -483,8 +483,8 @@ final class Exchange implements Dispatch.Owner {
     }
 
     /** Aborts the exchange without a response, at process shutdown. */
-    void cut() {
-        endGone(ErrorKind.KILLED);
+    void kill() {
+        abortWith(ErrorKind.KILLED);
     }
 
     void clientWritable() {
@@ -496,13 +496,13 @@ final class Exchange implements Dispatch.Owner {
 
     /** Returns whether the server is waiting for more of the request body. */
     boolean awaitsBody() {
-        return (state == ExchangeState.AWAITING_RESPONSE || download.isEarly())
+        return (state == ExchangeState.AWAITING_RESPONSE || download.hasRespondedEarly())
                 && !upload.isFinished();
     }
 
     void clientTimedOut() {
         switch (state) {
-            case AWAITING_RESPONSE, DISPATCHING -> answer(ErrorKind.BODY_TIMEOUT);
+            case AWAITING_RESPONSE, DISPATCHING -> respondWithError(ErrorKind.BODY_TIMEOUT);
             case FORWARDING -> abandon(ErrorKind.CLIENT_TIMEOUT);
             case IDLE, RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> {}
         }
@@ -513,7 +513,7 @@ final class Exchange implements Dispatch.Owner {
     @Override
     public void dial(ServerRuntime target) {
         Verdict redirect = RequestPhases.serverRedirect(target, stream);
-        if (!redirect.goesOn()) {
+        if (!redirect.continues()) {
             dispatch.release();
             apply(redirect);
             return;
@@ -528,7 +528,7 @@ final class Exchange implements Dispatch.Owner {
 
     @Override
     public void unreachable(ErrorKind failure) {
-        answer(failure);
+        respondWithError(failure);
     }
 
     @Override
@@ -537,13 +537,13 @@ final class Exchange implements Dispatch.Owner {
     }
 
     @Override
-    public void fillKey(BackendRuntime backend, Wish wish) {
-        BalancingKey.fill(backend.part().balance(), stream, wish);
+    public void fillKey(BackendRuntime backend, ServerRequest serverRequest) {
+        BalancingKey.fill(backend.part().balance(), stream, serverRequest);
     }
 
     void serverFailed(Throwable cause) {
         lease.forget();
-        FailedHandshake.note(cause, stream);
+        FailedHandshake.record(cause, stream);
         dispatch.connectFailed(ErrorKind.CONNECT_FAILED);
     }
 
@@ -555,7 +555,7 @@ final class Exchange implements Dispatch.Owner {
         connection.countRequest();
         loop.runQueue().assign(connection.channel(), RunQueue.Kind.SERVER_IO, stream.task());
         state = ExchangeState.AWAITING_RESPONSE;
-        download.begin();
+        download.start();
         sendHead(connection);
         if (upload.hasBody()) {
             if (upload.isBulk()) {
@@ -577,7 +577,7 @@ final class Exchange implements Dispatch.Owner {
             headPrepared = true;
             download.prepare(head);
 
-            upload.copyTo(RequestCopy.begin(session, stream, head));
+            upload.copyTo(RequestCopy.start(session, stream, head));
         }
         MessageHeads.send(head, stream, connection);
     }
@@ -600,8 +600,8 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    void serverBroke(Throwable cause) {
-        FailedHandshake.noteLater(cause, stream);
+    void serverError(Throwable cause) {
+        FailedHandshake.recordLateFailure(cause, stream);
     }
 
     void serverEnded() {
@@ -611,19 +611,19 @@ final class Exchange implements Dispatch.Owner {
     // ---- callbacks from the download
 
     /** Called just before the response head is sent. */
-    void responseBegins() {
+    void responseStarting() {
         state = ExchangeState.FORWARDING;
         upload.stopRecording();
     }
 
     boolean keepsClient() {
-        return clientWantsKeep() && (upload.isFinished() || download.mayOutlast(request()));
+        return clientWantsKeep() && (upload.isFinished() || download.mayUploadAfterResponse(request()));
     }
 
     /** Switches to forwarding raw bytes, after a 101 or a 2xx response to CONNECT. */
     void becomeTunnel() {
         SplicedTunnel.start(this, lease, stream);
-        upload.begin(BodyKind.TUNNEL, 0, Compliance.STRICT);
+        upload.start(BodyKind.TUNNEL, 0, Compliance.STRICT);
         upload.stopRecording();
         client.resumeReading();
         pumpUpload();
@@ -631,35 +631,35 @@ final class Exchange implements Dispatch.Owner {
     }
 
     void writeToClient(ByteBuf bytes) {
-        stream.figures().written(bytes.readableBytes());
+        stream.metrics().written(bytes.readableBytes());
         client.write(bytes);
     }
 
     /** Retries, if allowed, after a missing response or one that {@code retry-on} lists. @param responseBytesSeen whether the server had started to respond */
     boolean retry(RetryCondition condition, boolean responseBytesSeen) {
-        SecondTry way =
+        RetryMode retryMode =
                 upload.isReplayable()
-                        ? SecondTry.of(stream, lease, condition, responseBytesSeen)
-                        : SecondTry.NONE;
+                        ? RetryMode.of(stream, lease, condition, responseBytesSeen)
+                        : RetryMode.NONE;
         // Do not count an error against a server that was still waiting for the rest of the body.
-        if (way != SecondTry.DIAL_AGAIN && upload.isFinished()) {
-            dispatch.unanswered();
+        if (retryMode != RetryMode.DIAL_AGAIN && upload.isFinished()) {
+            dispatch.noResponse();
         }
-        Runnable leave =
+        Runnable releaseConnection =
                 () -> {
-                    if (download.skipUnwanted(condition)) {
-                        lease.giveBack(client);
+                    if (download.skipRetriedResponse(condition)) {
+                        lease.release(client);
                     } else {
                         lease.close();
-                        lease.dialAfresh();
+                        lease.requireNewConnection();
                     }
                     state = ExchangeState.DISPATCHING;
                 };
-        return way.begin(dispatch, stream, leave);
+        return retryMode.start(dispatch, stream, releaseConnection);
     }
 
     /** Returns whether the request may have raced with the close of a reused server connection, in which case the client should retry. */
-    boolean lostRace() {
+    boolean racedWithServerClose() {
         return lease.isReused() && !firstOnConnection && request().majorVersion() == 1;
     }
 
@@ -688,7 +688,7 @@ final class Exchange implements Dispatch.Owner {
     private void releaseServer(boolean keep) {
         dispatch.release();
         if (keep) {
-            lease.giveBack(client);
+            lease.release(client);
         } else {
             lease.close();
         }
@@ -709,11 +709,11 @@ final class Exchange implements Dispatch.Owner {
         upload.end();
         headPrepared = false;
         download.release();
-        lease.begin();
+        lease.reset();
         tarpitted = null;
         stream.timers().ended(loop.nowNs());
-        accounts.close(stream);
-        accounts.countAnswer(stream);
+        byteAccounting.close(stream);
+        byteAccounting.countResponse(stream);
         stream.countFrontend(Counter.ENDED_REQUESTS);
         rules.end();
         // After leaving the backend: as in HAProxy, the logged counts exclude this request.
@@ -724,34 +724,34 @@ final class Exchange implements Dispatch.Owner {
 
     /** Returns the request number, or -1 if idle. */
     long number() {
-        return state == ExchangeState.IDLE ? -1 : stream.figures().requestCounter();
+        return state == ExchangeState.IDLE ? -1 : stream.metrics().requestCounter();
     }
 
     /** Returns a snapshot of the exchange, or null if idle. */
     @Nullable SessionView view(SessionView.Side clientSide) {
         return state == ExchangeState.IDLE
                 ? null
-                : SessionView.of(stream, dispatch, clientSide, lease.view(loop.leftMs(deadline)));
+                : SessionView.of(stream, dispatch, clientSide, lease.view(loop.remainingMs(deadline)));
     }
 
     // ---- time
 
     void armTimers() {
-        accounts.progress(stream);
+        byteAccounting.progress(stream);
         if (!download.isWaiting()) {
-            patience.arm(client, state);
+            deadlines.arm(client, state);
         }
     }
 
-    ExchangePatience patience() {
-        return patience;
+    ExchangeDeadlines deadlines() {
+        return deadlines;
     }
 
-    private void timeIsOver() {
+    private void onTimeout() {
         switch (state) {
             case WAITING_FOR_BODY -> {
                 stream.timers().forgetRequest();
-                answer(ErrorKind.BODY_WAIT_TIMEOUT);
+                respondWithError(ErrorKind.BODY_WAIT_TIMEOUT);
             }
             case TARPIT -> {
                 Verdict verdict = Check.present(tarpitted, "tarpitted verdict");
@@ -763,14 +763,14 @@ final class Exchange implements Dispatch.Owner {
                 if (download.endInspection()) {
                     client.flush();
                 } else if (download.isWaiting()) {
-                    answer(ErrorKind.RESPONSE_WAIT_TIMEOUT);
+                    respondWithError(ErrorKind.RESPONSE_WAIT_TIMEOUT);
                     client.flush();
                 } else if (!retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
-                    answer(ErrorKind.RESPONSE_TIMEOUT);
+                    respondWithError(ErrorKind.RESPONSE_TIMEOUT);
                     client.flush();
                 }
             }
-            case FORWARDING -> abandon(patience.transferTimeout(client));
+            case FORWARDING -> abandon(deadlines.transferTimeout(client));
             case IDLE, RULES, PAUSED, DISPATCHING -> {}
         }
     }

@@ -16,7 +16,7 @@ final class ExchangeLoan {
     private @Nullable SpareExchanges spares;
 
     /** Whether the last request ended normally and the exchange has not been used since. */
-    private boolean due;
+    private boolean returnPending;
 
     /** Whether the stream has been reset for another request. */
     private boolean reset;
@@ -32,9 +32,9 @@ final class ExchangeLoan {
 
     /** Returns the exchange, borrowing one if necessary. Cancels a pending return, because the caller may store this client's state in it. */
     Exchange exchange() {
-        due = false;
+        returnPending = false;
         if (exchange == null) {
-            exchange = spares().take(client.entrance());
+            exchange = spares().take(client.entryPoint());
             exchange.lendTo(client);
             exchange.stream().serve(session);
         }
@@ -43,55 +43,55 @@ final class ExchangeLoan {
 
     private SpareExchanges spares() {
         if (spares == null) {
-            spares = SpareExchanges.of(client.entrance().session());
+            spares = SpareExchanges.of(client.entryPoint().session());
         }
         return spares;
     }
 
     /** Continues with the stream that the session used in TCP mode. */
-    void goOn(HttpUpgrade from) {
-        exchange = new Exchange(from.entrance().session(), from.stream());
+    void continueFrom(HttpUpgrade from) {
+        exchange = new Exchange(from.entryPoint().session(), from.stream());
         exchange.lendTo(client);
         exchange.rules().upgraded(from.backend());
     }
 
     /** Called when a request ends normally. @param last whether the connection will close; the stream is then not reset, because closing inspects the request */
-    void requestOver(boolean last) {
+    void requestEnded(boolean last) {
         reset = !last;
         if (reset) {
             exchange().stream().resetForNextRequest();
         }
-        due = true;
+        returnPending = true;
         spares().reclaimSoon(this);
     }
 
     /** Returns whether the client announced its last request and has sent all of it. */
-    boolean isThrough() {
+    boolean hasClientFinished() {
         return exchange != null && !exchange.clientMayStillSend();
     }
 
     /** Returns the exchange to the pool, unless it is in use again or not reusable. */
-    void settle() {
+    void returnIfUnused() {
         Exchange spare = exchange;
-        if (spare != null && due && spare.isClean()) {
+        if (spare != null && returnPending && spare.isClean()) {
             exchange = null;
             if (!reset) {
                 spare.stream().resetForNextRequest();
             }
-            spares().keep(spare);
+            spares().offer(spare);
         }
     }
 
     /** Moves to the connection's new configuration, between two requests. */
     void followReload() {
-        ClientSession former = session;
+        ClientSession previous = session;
         drop();
-        session = new ClientSession(client.entrance().session().world());
-        exchange().stream().continueFrom(client.entrance().listener(), former);
+        session = new ClientSession(client.entryPoint().session().environment());
+        exchange().stream().continueFrom(client.entryPoint().listener(), previous);
     }
 
     /** Detaches the stream permanently, for use as the state of an HTTP/2 connection. */
-    Stream takeStream() {
+    Stream detachStream() {
         Stream stream = exchange().stream();
         stream.bodies(null);
         drop();

@@ -24,11 +24,11 @@ enum ExchangeState {
     FORWARDING;
 
     /** Returns the error to record if the client connection breaks in this state (manual 8.5). */
-    ErrorKind brokenByClient(Dispatch dispatch, Stream stream) {
+    ErrorKind clientAbortError(Dispatch dispatch, Stream stream) {
         return switch (this) {
             case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;
             case TARPIT -> ErrorKind.QUEUE_ABORTED;
-            case DISPATCHING -> dispatch.abortedHere();
+            case DISPATCHING -> dispatch.clientAbortError();
             case AWAITING_RESPONSE ->
                     stream.requestBuffer().majorVersion() == 2
                             ? ErrorKind.CLIENT_ABORTED

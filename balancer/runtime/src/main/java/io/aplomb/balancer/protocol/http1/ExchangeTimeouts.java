@@ -30,14 +30,14 @@ final class ExchangeTimeouts {
     }
 
     long serverMs() {
-        long ruled = stream.ruleState().serverTimeoutMs();
-        return ruled >= 0 ? ruled : ofBackend().serverMs();
+        long overrideMs = stream.ruleState().serverTimeoutMs();
+        return overrideMs >= 0 ? overrideMs : ofBackend().serverMs();
     }
 
     /** Returns {@code timeout tunnel}, or the fallback if it is not set. */
     long tunnelMs(long fallbackMs) {
-        long ruled = stream.ruleState().tunnelTimeoutMs();
-        long tunnelMs = ruled >= 0 ? ruled : ofBackend().tunnelMs();
+        long overrideMs = stream.ruleState().tunnelTimeoutMs();
+        long tunnelMs = overrideMs >= 0 ? overrideMs : ofBackend().tunnelMs();
         return tunnelMs > 0 ? tunnelMs : fallbackMs;
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Handling of hop-by-hop fields (RFC 9110 section 7.6.1) in each {@link Dialect}. */
 final class HopFields {
     /** Fields that are kept even if Connection lists them, because other processing depends on them. */
-    private static final Set<String> NOT_NOMINABLE =
+    private static final Set<String> PROTECTED_FIELDS =
             Set.of(
                     "close",
                     "keep-alive",
@@ -38,8 +38,8 @@ final class HopFields {
     private HopFields() {}
 
     /** Cleans a received head before any rule sees it. */
-    static void received(HttpHead head) {
-        if (hasMadeChunks(head)) {
+    static void afterReceive(HttpHead head) {
+        if (hasSyntheticChunks(head)) {
             head.remove(FieldName.TRANSFER_ENCODING);
         }
         if (head.isUpgrade() && head.isRequest() && Framing.ofRequest(head) != BodyKind.NONE) {
@@ -53,7 +53,7 @@ final class HopFields {
     }
 
     /** Cleans a head after the rules have run. The caller then adds the next hop's Connection field. */
-    static void sent(HttpHead head) {
+    static void beforeSend(HttpHead head) {
         if (head.dialect() == Dialect.RFC) {
             head.remove(FieldName.CONNECTION);
             head.remove(FieldName.KEEP_ALIVE);
@@ -66,14 +66,14 @@ final class HopFields {
         }
     }
 
-    /** Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #received} hides from the rules because the peer did not send it. */
+    /** Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #afterReceive} hides from the rules because the peer did not send it. */
     static void declareChunks(HttpHead head) {
-        if (hasMadeChunks(head)) {
+        if (hasSyntheticChunks(head)) {
             Framing.restoreFields(head);
         }
     }
 
-    private static boolean hasMadeChunks(HttpHead head) {
+    private static boolean hasSyntheticChunks(HttpHead head) {
         return head.majorVersion() == 2 && head.isChunked();
     }
 
@@ -126,7 +126,7 @@ final class HopFields {
             names.addAll(options(head, at));
         }
         for (String name : names) {
-            if (!NOT_NOMINABLE.contains(name.toLowerCase(Locale.ROOT)) && FieldName.isValid(name)) {
+            if (!PROTECTED_FIELDS.contains(name.toLowerCase(Locale.ROOT)) && FieldName.isValid(name)) {
                 head.remove(FieldName.of(name));
             }
         }

@@ -34,16 +34,16 @@ final class IdleConnections {
     }
 
     @Nullable ServerConnection oldest(@Nullable String key) {
-        Deque<ServerConnection> alike = with(key);
-        return alike == null ? null : alike.peekFirst();
+        Deque<ServerConnection> queue = queueOf(key);
+        return queue == null ? null : queue.peekFirst();
     }
 
     void remove(ServerConnection connection) {
         String key = connection.sharingKey();
-        Deque<ServerConnection> alike = with(key);
-        if (alike != null && alike.remove(connection)) {
+        Deque<ServerConnection> queue = queueOf(key);
+        if (queue != null && queue.remove(connection)) {
             size--;
-            if (key != null && alike.isEmpty()) {
+            if (key != null && queue.isEmpty()) {
                 byKey.remove(key);
             }
         }
@@ -56,7 +56,7 @@ final class IdleConnections {
                 .toList();
     }
 
-    private @Nullable Deque<ServerConnection> with(@Nullable String key) {
+    private @Nullable Deque<ServerConnection> queueOf(@Nullable String key) {
         return key == null ? keyless : byKey.get(key);
     }
 }

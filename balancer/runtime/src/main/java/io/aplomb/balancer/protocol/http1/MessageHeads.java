@@ -51,12 +51,12 @@ final class MessageHeads {
     /** Returns whether an HTTP/1.0 server might mistake this method's body for the next request. */
     private static boolean forbidsBody(HttpHead request, Stream stream) {
         return switch (request.methodToken()) {
-            case GET, HEAD, DELETE -> !allowances(stream).payloadWithAnyMethod();
+            case GET, HEAD, DELETE -> !http1Settings(stream).payloadWithAnyMethod();
             default -> false;
         };
     }
 
-    private static GlobalSettings.Http1 allowances(Stream stream) {
+    private static GlobalSettings.Http1 http1Settings(Stream stream) {
         return stream.proxies().config().global().tuning().http1();
     }
 
@@ -70,17 +70,17 @@ final class MessageHeads {
     /** Rewrites a request head for the server. @param keep whether to ask the server to keep the connection open */
     static void forServer(HttpHead head, boolean keep) {
         // A rule may have removed the field.
-        boolean upgrade = head.isUpgrade() && Upgrades.withholdH2c(head);
-        boolean ends = head.dialect() == Dialect.RFC;
-        String option = upgrade && ends ? head.firstValue(FieldName.CONNECTION) : "";
-        HopFields.sent(head);
+        boolean upgrade = head.isUpgrade() && Upgrades.removeH2c(head);
+        boolean stripsHopFields = head.dialect() == Dialect.RFC;
+        String option = upgrade && stripsHopFields ? head.firstValue(FieldName.CONNECTION) : "";
+        HopFields.beforeSend(head);
         if (upgrade) {
-            if (ends) {
+            if (stripsHopFields) {
                 head.add(FieldName.CONNECTION, option.contains("upgrade") ? "upgrade" : "Upgrade");
             }
             return;
         }
-        if (ends || head.isUpgrade()) {
+        if (stripsHopFields || head.isUpgrade()) {
             head.dropUpgrade();
         }
         if (keep == (head.minorVersion() == 0)) {
@@ -97,16 +97,16 @@ final class MessageHeads {
             // Set on every attempt, because a retry may use another server.
             head.set(ConfiguredNames.field(nameHeader), chosen.config().name());
             if (head.majorVersion() == 2) {
-                Authority.followHost(head);
+                Authority.syncWithHost(head);
             }
         }
         if (head.majorVersion() == 2 && !connection.isStream()) {
             translate(head, stream);
         }
         if (stream.backendConfig().http().adjustsCaseForServer()) {
-            head.respell(allowances(stream).fieldCase());
+            head.adjustNameCase(http1Settings(stream).fieldCase());
         }
-        connection.begin(head, stream);
+        connection.sendRequestHead(head, stream);
     }
 
     /** Adapts an HTTP/2 request for an HTTP/1.1 server. */
@@ -118,14 +118,14 @@ final class MessageHeads {
         if (Upgrades.lacksKey(head)) {
             head.add(
                     Upgrades.WEBSOCKET_KEY,
-                    Upgrades.keyOf(stream.world().nextRandom(), stream.world().nextRandom()));
+                    Upgrades.keyOf(stream.environment().nextRandom(), stream.environment().nextRandom()));
         }
     }
 
     /** Applies {@code option h1-case-adjust-bogus-client}. */
-    static void spellForClient(HttpHead head, Stream stream) {
+    static void adjustCaseForClient(HttpHead head, Stream stream) {
         if (stream.frontendConfig().http().adjustsCaseForClient()) {
-            head.respell(allowances(stream).fieldCase());
+            head.adjustNameCase(http1Settings(stream).fieldCase());
         }
     }
 
@@ -161,7 +161,7 @@ final class MessageHeads {
         if (head.status() == 204) {
             removeFraming(head);
         }
-        HopFields.sent(head);
+        HopFields.beforeSend(head);
         if (!keep) {
             if (head.minorVersion() > 0) {
                 head.add(FieldName.CONNECTION, "close");
@@ -174,7 +174,7 @@ final class MessageHeads {
     /** Rewrites a 1xx response for the client. */
     static void forInterim(HttpHead head) {
         removeFraming(head);
-        HopFields.sent(head);
+        HopFields.beforeSend(head);
     }
 
     /** Returns whether the response binds its connection to one client (NTLM, Negotiate). */

@@ -28,7 +28,7 @@ final class MinimumRate extends ChannelDuplexHandler {
             new Deadline() {
                 @Override
                 protected void expired(long nowMs) {
-                    look();
+                    checkRates();
                 }
             };
     private @Nullable RateCredit upload;
@@ -56,19 +56,19 @@ final class MinimumRate extends ChannelDuplexHandler {
         return rate == null ? null : new RateCredit(rate.bytesPerSecond(), rate.graceMs());
     }
 
-    private void look() {
+    private void checkRates() {
         if (upload == null || download == null) {
             return;
         }
         if (pendingWrites > 0 && !download.spend(TICK_MS)) {
-            client.readsTooSlowly();
+            client.onDownloadTooSlow();
             return;
         }
         if (pendingWrites > 0 || client.number() >= 0) {
             loop.armIn(tick, TICK_MS);
         }
-        if (client.owesBody() && !upload.spend(TICK_MS)) {
-            client.sendsTooSlowly();
+        if (client.isAwaitingBodyFromClient() && !upload.spend(TICK_MS)) {
+            client.onUploadTooSlow();
         }
     }
 

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** Idle server connections reserved for one client. */
 final class PrivateConnections {
     /** Default for {@code max-session-srv-conns}. */
-    private static final int USUAL_CONNECTIONS = 5;
+    private static final int DEFAULT_LIMIT = 5;
 
-    private static final AttributeKey<PrivateConnections> OF_CARRIER =
+    private static final AttributeKey<PrivateConnections> ATTRIBUTE_KEY =
             AttributeKey.valueOf(PrivateConnections.class, "carrier");
 
     private final List<ServerConnection> idle = new ArrayList<>();
@@ -21,15 +21,15 @@ final class PrivateConnections {
     private long owner = -1;
 
     /** Returns the instance shared by all streams of a client's HTTP/2 connection. */
-    static PrivateConnections of(Channel carrier) {
-        PrivateConnections known = carrier.attr(OF_CARRIER).get();
+    static PrivateConnections of(Channel http2Channel) {
+        PrivateConnections known = http2Channel.attr(ATTRIBUTE_KEY).get();
         if (known != null) {
             return known;
         }
-        PrivateConnections made = new PrivateConnections();
-        carrier.attr(OF_CARRIER).set(made);
-        carrier.closeFuture().addListener(_ -> made.close());
-        return made;
+        PrivateConnections created = new PrivateConnections();
+        http2Channel.attr(ATTRIBUTE_KEY).set(created);
+        http2Channel.closeFuture().addListener(_ -> created.close());
+        return created;
     }
 
     /** Returns a sharing key unique to this client, built from the number of the first request that needed one. */
@@ -58,7 +58,7 @@ final class PrivateConnections {
     void keep(ServerConnection connection, @Nullable Integer limit) {
         idle.removeIf(ended -> !ended.isUsable());
         idle.add(connection);
-        if (closed || idle.size() > (limit == null ? USUAL_CONNECTIONS : limit)) {
+        if (closed || idle.size() > (limit == null ? DEFAULT_LIMIT : limit)) {
             idle.removeLast().close();
         }
     }

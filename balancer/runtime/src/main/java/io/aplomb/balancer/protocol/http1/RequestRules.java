@@ -48,22 +48,22 @@ final class RequestRules implements BufferedBodies {
     }
 
     /** Called when a request head has arrived. */
-    void begin() {
+    void start() {
         uncounted = true;
     }
 
     /** Runs or resumes the rules. Returns the verdict, or null if the request has no backend. */
     @Nullable Verdict run() {
         int unreadBytes = exchange.upload().hasBody() ? exchange.client().bufferedBytes() : 0;
-        RewriteRoom.share(exchange.session(), stream.requestBuffer(), unreadBytes);
+        RewriteLimit.reserveForBody(exchange.session(), stream.requestBuffer(), unreadBytes);
         Verdict verdict = frontendAndBackend();
-        RewriteRoom.reclaim(stream.requestBuffer());
+        RewriteLimit.restore(stream.requestBuffer());
         return verdict;
     }
 
     private @Nullable Verdict frontendAndBackend() {
         Verdict verdict = inBackend ? Plain.CONTINUE : frontend();
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return verdict;
         }
         return inBackend || enterBackend() ? backend() : null;
@@ -102,14 +102,14 @@ final class RequestRules implements BufferedBodies {
 
     private Verdict frontend() {
         Verdict verdict = content(stream.frontendConfig());
-        if (verdict.goesOn()) {
+        if (verdict.continues()) {
             countOnce(Counter.REQUESTS);
             // Counted only now, so that a client rejected for its rate is admitted again once the
             // rate drops.
             stream.tables().requestArrived();
             verdict = buffering();
         }
-        return verdict.goesOn() ? RequestPhases.frontend(stream) : verdict;
+        return verdict.continues() ? RequestPhases.frontend(stream) : verdict;
     }
 
     private void countOnce(Counter counter) {
@@ -122,13 +122,13 @@ final class RequestRules implements BufferedBodies {
     private Verdict backend() {
         if (stream.backendConfig().mode() != Proxy.Mode.HTTP) {
             ErrorKind.INTERNAL.record(stream);
-            stream.figures().status(ErrorKind.INTERNAL.status());
+            stream.metrics().status(ErrorKind.INTERNAL.status());
             return Plain.CLOSE;
         }
         Verdict verdict = buffering();
-        verdict = verdict.goesOn() ? content(stream.backendConfig()) : verdict;
-        verdict = verdict.goesOn() ? RequestPhases.backend(stream) : verdict;
-        return verdict.goesOn() ? RequestPhases.beforeServer(stream) : verdict;
+        verdict = verdict.continues() ? content(stream.backendConfig()) : verdict;
+        verdict = verdict.continues() ? RequestPhases.backend(stream) : verdict;
+        return verdict.continues() ? RequestPhases.beforeServer(stream) : verdict;
     }
 
     /** Waits for the body if an option requires it before the rules. */
@@ -143,7 +143,7 @@ final class RequestRules implements BufferedBodies {
     private Verdict content(Proxy proxy) {
         ContentRules.Outcome outcome = ContentRules.Outcome.PASS;
         if (!contentDone && !proxy.rules().tcpRequestContent().isEmpty()) {
-            outcome = ContentRules.onRequest(proxy, stream, patienceMs(proxy.rules()));
+            outcome = ContentRules.onRequest(proxy, stream, remainingInspectDelayMs(proxy.rules()));
             if (inBackend && outcome == ContentRules.Outcome.PASS) {
                 stream.tables().backendInspected();
             }
@@ -158,7 +158,7 @@ final class RequestRules implements BufferedBodies {
     }
 
     /** Returns the remaining {@code tcp-request inspect-delay}, or 0 once the body has arrived. */
-    private long patienceMs(RuleSets rules) {
+    private long remainingInspectDelayMs(RuleSets rules) {
         if (rules.inspectDelayMs() == 0 || !exchange.upload().hasBody()) {
             return 0;
         }

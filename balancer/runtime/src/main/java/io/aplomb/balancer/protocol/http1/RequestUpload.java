@@ -37,16 +37,16 @@ final class RequestUpload implements SplicedBody.Source {
         if (refusal != 0) {
             return refusal;
         }
-        begin(Framing.ofRequest(request), request.contentLength(), MessageHeads.compliance(stream));
-        if (request.majorVersion() == 1 && !beginsWell(rest)) {
-            begin(BodyKind.NONE, 0, Compliance.STRICT);
+        start(Framing.ofRequest(request), request.contentLength(), MessageHeads.compliance(stream));
+        if (request.majorVersion() == 1 && !hasValidStart(rest)) {
+            start(BodyKind.NONE, 0, Compliance.STRICT);
             return ErrorKind.BAD_REQUEST.status();
         }
         return 0;
     }
 
-    void begin(BodyKind kind, long length, Compliance compliance) {
-        body.begin(kind, length, compliance);
+    void start(BodyKind kind, long length, Compliance compliance) {
+        body.start(kind, length, compliance);
         countedBytes = 0;
         maxPayloadBytes = 0;
         refused = false;
@@ -54,7 +54,7 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     /** Returns whether the buffered start of the body is well-formed. Call before forwarding any of it. */
-    boolean beginsWell(@Nullable ByteBuf in) {
+    boolean hasValidStart(@Nullable ByteBuf in) {
         return in == null || body.lookAhead(in);
     }
 
@@ -74,8 +74,8 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     /** Sets the request copies that also receive the body. Call before forwarding any of it. */
-    void copyTo(List<RequestCopy> begun) {
-        copies = begun;
+    void copyTo(List<RequestCopy> started) {
+        copies = started;
         copy(Unpooled.EMPTY_BUFFER);
     }
 
@@ -106,7 +106,7 @@ final class RequestUpload implements SplicedBody.Source {
     }
 
     /** Returns whether the client stopped sending before the end of the body. */
-    boolean isCut(ClientConnection client) {
+    boolean isTruncated(ClientConnection client) {
         return client.inputEnded()
                 && !body.isFinished()
                 && !isTunnel()
@@ -125,7 +125,7 @@ final class RequestUpload implements SplicedBody.Source {
     void count(Stream stream) {
         HttpHead head = stream.requestBuffer();
         long all = body.countedBytes(head.dialect(), head.majorVersion());
-        stream.figures().addFromClient(all - countedBytes);
+        stream.metrics().addFromClient(all - countedBytes);
         countedBytes = all;
     }
 

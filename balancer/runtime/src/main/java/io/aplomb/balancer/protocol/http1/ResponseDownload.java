@@ -50,8 +50,8 @@ final class ResponseDownload implements SplicedBody.Source {
 
     private HeadParser parser;
     private boolean headDone;
-    private boolean anyByte;
-    private boolean over;
+    private boolean receivedAnyByte;
+    private boolean ended;
 
     /** Whether chunked framing is removed, for an HTTP/1.0 client. */
     private boolean unchunking;
@@ -75,13 +75,13 @@ final class ResponseDownload implements SplicedBody.Source {
     private @Nullable CachedDownload cached;
 
     /** Whether the server was asked to close, or announced it in a 1xx response. */
-    private boolean closeAsked;
+    private boolean closeRequested;
 
     /** Whether the response is fully sent while the upload or the end of the server's stream is still pending. */
-    private boolean early;
+    private boolean respondedEarly;
 
-    private boolean serverKeeps;
-    private boolean clientKeeps;
+    private boolean keepServer;
+    private boolean keepClient;
 
     ResponseDownload(
             Exchange exchange,
@@ -104,17 +104,17 @@ final class ResponseDownload implements SplicedBody.Source {
         if (stream.ruleState().hasActed()) {
             Framing.restoreFields(request);
         }
-        closeAsked = MessageHeads.isClosedByRule(request, stream);
+        closeRequested = MessageHeads.isClosedByRule(request, stream);
         boolean keep =
                 ConnectionModes.keepServers(stream)
                         || stream.backendConfig().http().pretendsKeepAlive();
-        MessageHeads.forServer(request, keep && !closeAsked);
+        MessageHeads.forServer(request, keep && !closeRequested);
     }
 
     /** Serves the response from the cache instead of a server. */
     void fromCache() {
         cached = new CachedDownload(exchange, stream);
-        cached.begin();
+        cached.start();
     }
 
     boolean isFromCache() {
@@ -123,7 +123,7 @@ final class ResponseDownload implements SplicedBody.Source {
 
     /** Releases resources when the exchange ends, successfully or not. */
     void release() {
-        early = false;
+        respondedEarly = false;
         if (cached != null) {
             cached.release();
             cached = null;
@@ -138,24 +138,24 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     /** Resets the state before a request is sent. */
-    void begin() {
+    void start() {
         parser =
                 stream.backendConfig().http().acceptInvalidResponse()
                         ? relaxedParser
                         : strictParser;
         parser.reset();
         headDone = false;
-        anyByte = false;
-        over = false;
+        receivedAnyByte = false;
+        ended = false;
         unchunking = false;
         discarding = false;
         compressing = false;
-        serverKeeps = false;
-        clientKeeps = false;
+        keepServer = false;
+        keepClient = false;
     }
 
     /** Returns whether the client can detect a truncated body from its length or chunks. Otherwise only a reset signals the truncation. */
-    boolean isVisiblyCut() {
+    boolean isTruncationDetectable() {
         return isFromCache()
                 || switch (body.kind()) {
                     case LENGTH -> true;
@@ -172,12 +172,12 @@ final class ResponseDownload implements SplicedBody.Source {
         }
         ServerConnection server = exchange.server();
         ByteBuf in = server.input();
-        if (in != null && early) {
+        if (in != null && respondedEarly) {
             // The server sent a second response to one request.
-            serverKeeps = false;
+            keepServer = false;
             finished();
         } else if (in != null && !headDone) {
-            anyByte = true;
+            receivedAnyByte = true;
             readHead(server, in);
         } else if (in != null && inspecting) {
             inspect(server, in, true);
@@ -199,10 +199,10 @@ final class ResponseDownload implements SplicedBody.Source {
                     return;
                 }
                 case ERROR -> {
-                    over = true;
+                    ended = true;
                     MalformedHeads.capture(stream, server.server(), parser, in);
                     if (!exchange.retry(RetryCondition.JUNK_RESPONSE, true)) {
-                        exchange.answer(ErrorKind.BAD_RESPONSE);
+                        exchange.respondWithError(ErrorKind.BAD_RESPONSE);
                     }
                 }
                 case COMPLETE -> more = headComplete(server, in);
@@ -214,8 +214,8 @@ final class ResponseDownload implements SplicedBody.Source {
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
-            closeAsked |= head.hasCloseOption();
-            countAnswer();
+            closeRequested |= head.hasCloseOption();
+            countResponse();
             forwardInterim();
             server.releaseConsumedInput();
             if (server.input() == null) {
@@ -224,23 +224,23 @@ final class ResponseDownload implements SplicedBody.Source {
             }
             return true;
         }
-        dispatch.answered(head);
-        body.begin(
+        dispatch.responseReceived(head);
+        body.start(
                 Framing.ofResponse(head, stream.requestBuffer().methodToken()),
                 Math.max(0, head.contentLength()),
                 compliance());
         if (isUnusable(server, in)) {
-            over = true;
-            exchange.answer(ErrorKind.BAD_RESPONSE);
+            ended = true;
+            exchange.respondWithError(ErrorKind.BAD_RESPONSE);
             return false;
         }
         RetryCondition condition = retryCondition(status);
         if (condition != null) {
-            over = true; // set before the retry, which may start synchronously
+            ended = true; // set before the retry, which may start synchronously
             if (exchange.retry(condition, true)) {
                 return false;
             }
-            over = false;
+            ended = false;
         }
         finalHead(server, in);
         return false;
@@ -248,12 +248,12 @@ final class ResponseDownload implements SplicedBody.Source {
 
     private boolean isUnusable(ServerConnection server, ByteBuf in) {
         return head.status() == SWITCHING_PROTOCOLS
-                ? !Upgrades.isAgreed(stream.requestBuffer(), head)
+                ? !Upgrades.isAccepted(stream.requestBuffer(), head)
                 : !server.isStream() && !body.lookAhead(in);
     }
 
     /** Skips a response that triggers a retry. Returns whether its connection can be reused. */
-    boolean skipUnwanted(RetryCondition condition) {
+    boolean skipRetriedResponse(RetryCondition condition) {
         if (retryCondition(head.status()) != condition) {
             return false;
         }
@@ -264,7 +264,7 @@ final class ResponseDownload implements SplicedBody.Source {
         server.releaseConsumedInput();
         return body.isFinished()
                 && head.isPersistent()
-                && !closeAsked
+                && !closeRequested
                 && !MessageHeads.bindsConnection(head)
                 && exchange.upload().isFinished()
                 && ConnectionModes.keepServers(stream);
@@ -272,25 +272,25 @@ final class ResponseDownload implements SplicedBody.Source {
 
     private void finalHead(ServerConnection server, ByteBuf in) {
         headDone = true;
-        boolean late = ContentRules.readResponses(stream);
-        if (!late && !passesContentRules(false)) {
+        boolean inspectsResponse = ContentRules.inspectsResponses(stream);
+        if (!inspectsResponse && !passesContentRules(false)) {
             return;
         }
         if (server.isStream()) {
-            head.cameByHttp2();
+            head.markHttp2();
         }
         stream.responseArrived();
-        stream.figures().serverStatus(head.status());
-        stream.figures().status(head.status());
+        stream.metrics().serverStatus(head.status());
+        stream.metrics().status(head.status());
         ServerRuntime sender = stream.serverRuntime();
         if (sender != null) {
-            sender.observer().answered(head.status());
+            sender.observer().responseReceived(head.status());
         }
-        countAnswer();
+        countResponse();
         BodyKind kind = body.kind();
-        serverKeeps =
+        keepServer =
                 head.isPersistent()
-                        && !closeAsked
+                        && !closeRequested
                         && kind != BodyKind.UNTIL_CLOSE
                         && kind != BodyKind.TUNNEL;
         if (MessageHeads.bindsConnection(head)) {
@@ -298,22 +298,22 @@ final class ResponseDownload implements SplicedBody.Source {
             stream.bindToServer();
         }
         server.beforeRules(head);
-        HopFields.received(head);
-        stream.figures().countHead(head);
+        HopFields.afterReceive(head);
+        stream.metrics().countHead(head);
         countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
-        if (late) {
-            exchange.patience()
-                    .beginBodyWait(stream.backendConfig().rules().responseInspectDelayMs());
+        if (inspectsResponse) {
+            exchange.deadlines()
+                    .startBodyWait(stream.backendConfig().rules().responseInspectDelayMs());
             inspect(server, in, true);
         } else {
-            beginRules(server, in);
+            startRules(server, in);
         }
     }
 
     private void inspect(ServerConnection server, ByteBuf in, boolean hasTime) {
         Payload content = buffered();
         if (passesContentRules(hasTime && content != null && !content.complete())) {
-            beginRules(server, in);
+            startRules(server, in);
         }
     }
 
@@ -327,40 +327,40 @@ final class ResponseDownload implements SplicedBody.Source {
         return true;
     }
 
-    private void beginRules(ServerConnection server, ByteBuf in) {
+    private void startRules(ServerConnection server, ByteBuf in) {
         if (compression != null) {
             compression.decide(head, body.kind());
         }
         runRules(server, in);
     }
 
-    private void countAnswer() {
+    private void countResponse() {
         stream.countServer(Counter.REQUESTS);
         stream.countServer(Counter.ofStatus(head.status()));
     }
 
     private void runRules(ServerConnection server, ByteBuf in) {
-        RewriteRoom.share(exchange.session(), head, in.readableBytes());
+        RewriteLimit.reserveForBody(exchange.session(), head, in.readableBytes());
         Verdict verdict = ResponsePhases.response(stream);
-        RewriteRoom.reclaim(head);
+        RewriteLimit.restore(head);
         if (verdict instanceof Verdict.WaitForBody wait) {
             if (!wait.equals(waiting)) {
                 waiting = wait;
-                exchange.patience().beginBodyWait(wait.timeMs());
+                exchange.deadlines().startBodyWait(wait.timeMs());
             }
-            exchange.patience().awaitResponseBody();
+            exchange.deadlines().awaitResponseBody();
             return;
         }
         waiting = null;
-        if (verdict.goesOn()) {
+        if (verdict.continues()) {
             forwardHead(server, in, body.kind());
             return;
         }
-        over = true;
+        ended = true;
         stream.responseBody(buffered());
         in.skipBytes(Math.max(0, body.scan(in)));
         server.releaseConsumedInput();
-        exchange.replaceResponse(verdict, serverKeeps && body.isFinished());
+        exchange.replaceResponse(verdict, keepServer && body.isFinished());
     }
 
     /** Returns whether a rule is waiting for the body. */
@@ -376,28 +376,28 @@ final class ResponseDownload implements SplicedBody.Source {
         ServerConnection server = exchange.server();
         ByteBuf in = Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER);
         BodyReader reader = new BodyReader();
-        reader.begin(
+        reader.start(
                 body.kind() == BodyKind.TUNNEL ? BodyKind.NONE : body.kind(),
                 Math.max(0, head.contentLength()),
                 compliance());
-        byte[] octets = BodyWait.unframed(reader, in.duplicate());
+        byte[] payload = BodyWait.unframed(reader, in.duplicate());
         boolean complete =
                 reader.isFinished()
                         || reader.violation() != null
                         || server.inputEnded()
                         || in.readableBytes() >= exchange.session().bufferBytes();
-        return new CopiedPayload(octets, complete, head.contentLength());
+        return new CopiedPayload(payload, complete, head.contentLength());
     }
 
     private boolean passesContentRules(boolean mayWait) {
         ContentRules.Outcome outcome = ContentRules.onResponse(stream, mayWait);
         inspecting = outcome == ContentRules.Outcome.PAUSE;
         if (inspecting) {
-            exchange.patience().awaitResponseBody();
+            exchange.deadlines().awaitResponseBody();
             return false;
         }
-        over = exchange.endedBy(outcome);
-        return !over;
+        ended = exchange.endedBy(outcome);
+        return !ended;
     }
 
     private Compliance compliance() {
@@ -411,10 +411,10 @@ final class ResponseDownload implements SplicedBody.Source {
         // A server may send any number of these, which would pile up for a client that does not
         // read.
         if (request != null && request.minorVersion() > 0 && exchange.client().isWritable()) {
-            HopFields.received(head);
-            stream.figures().countHead(head);
+            HopFields.afterReceive(head);
+            stream.metrics().countHead(head);
             MessageHeads.forInterim(head);
-            MessageHeads.spellForClient(head, stream);
+            MessageHeads.adjustCaseForClient(head, stream);
             ByteBuf out = exchange.session().loop().sendBuffer(head.encodedBytes());
             head.encodeTo(out);
             exchange.writeToClient(out);
@@ -425,10 +425,10 @@ final class ResponseDownload implements SplicedBody.Source {
     private void forwardHead(ServerConnection server, ByteBuf in, BodyKind kind) {
         int clientMinor = clientMinorVersion();
         if (stream.frontendConfig().log().logAsap()) {
-            stream.figures().headEdited(head);
+            stream.metrics().headEdited(head);
         }
         server.afterRules(head, stream);
-        stream.figures().status(head.status());
+        stream.metrics().status(head.status());
 
         discarding = stream.ruleState().hasActed() && MessageHeads.reframe(head, kind, stream);
         unchunking = kind == BodyKind.CHUNKED && clientMinor == 0;
@@ -440,20 +440,20 @@ final class ResponseDownload implements SplicedBody.Source {
             compressing = true;
             body.keepTrailers();
         }
-        clientKeeps =
+        keepClient =
                 exchange.keepsClient()
                         && !endsByClose()
                         && !MessageHeads.isClosedByRule(head, stream);
         if (kind != BodyKind.TUNNEL || head.status() == SWITCHING_PROTOCOLS) {
-            MessageHeads.forClient(head, clientKeeps, clientMinor);
+            MessageHeads.forClient(head, keepClient, clientMinor);
         }
         if (!unchunking && !discarding) {
             HopFields.declareChunks(head);
         }
-        MessageHeads.spellForClient(head, stream);
-        stream.figures().headFollows(head.encodedBytes());
-        exchange.session().services().begun(stream);
-        exchange.responseBegins();
+        MessageHeads.adjustCaseForClient(head, stream);
+        stream.metrics().headFollows(head.encodedBytes());
+        exchange.session().services().responseStarted(stream);
+        exchange.responseStarting();
         if (discarding) {
             StreamChannel.skipBody(exchange.client().channel());
         }
@@ -467,7 +467,7 @@ final class ResponseDownload implements SplicedBody.Source {
             SplicedBody.ofResponse(this, exchange, stream);
         }
         pumpBody(server, in, out);
-        if (kind == BodyKind.TUNNEL && !over) {
+        if (kind == BodyKind.TUNNEL && !ended) {
             exchange.becomeTunnel();
         }
     }
@@ -482,13 +482,13 @@ final class ResponseDownload implements SplicedBody.Source {
         return request == null ? 1 : request.minorVersion();
     }
 
-    /** Forwards the buffered body data. @param begun a buffer to send first, to which small pieces are appended, or null */
-    private void pumpBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf begun) {
+    /** Forwards the buffered body data. @param encodedHead a buffer to send first, to which small pieces are appended, or null */
+    private void pumpBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         if (compressing) {
-            compressBody(server, in, begun);
+            compressBody(server, in, encodedHead);
             return;
         }
-        ByteBuf out = begun;
+        ByteBuf out = encodedHead;
         int from = in.readerIndex();
         ClientConnection client = exchange.client();
         while (in.isReadable() && !body.isFinished()) {
@@ -523,14 +523,14 @@ final class ResponseDownload implements SplicedBody.Source {
         if (out != null) {
             exchange.writeToClient(out);
         }
-        bodyPassed(server, in, from);
+        bodyForwarded(server, in, from);
     }
 
     /** Compresses and forwards the buffered body data, flushing the compressor so that the client does not wait. */
-    private void compressBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf begun) {
+    private void compressBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf encodedHead) {
         ResponseCompression compressor = Check.present(compression, "compression");
-        if (begun != null) {
-            exchange.writeToClient(begun);
+        if (encodedHead != null) {
+            exchange.writeToClient(encodedHead);
         } else if (!exchange.client().isWritable()) {
             server.pauseReading();
             exchange.armTimers();
@@ -539,7 +539,7 @@ final class ResponseDownload implements SplicedBody.Source {
         int from = in.readerIndex();
         int count = body.nextData(in);
         while (count > 0) {
-            compressor.take(in, count);
+            compressor.compress(in, count);
             count = body.nextData(in);
         }
         if (count == BodyReader.ERROR) {
@@ -550,11 +550,11 @@ final class ResponseDownload implements SplicedBody.Source {
         if (out != null) {
             exchange.writeToClient(out);
         }
-        bodyPassed(server, in, from);
+        bodyForwarded(server, in, from);
     }
 
     private void countBody(long unreadBytes) {
-        stream.figures()
+        stream.metrics()
                 .countBody(body.countedBytes(Dialect.HAPROXY, head.majorVersion()) + unreadBytes);
     }
 
@@ -574,22 +574,22 @@ final class ResponseDownload implements SplicedBody.Source {
 
     @Override
     public long opaqueBytes() {
-        return over || compressing || discarding || recorder() != null ? 0 : body.opaqueBytes();
+        return ended || compressing || discarding || recorder() != null ? 0 : body.opaqueBytes();
     }
 
     @Override
     public void skip(int bytes) {
         body.skip(bytes);
         countBody(0);
-        stream.figures().written(bytes);
+        stream.metrics().written(bytes);
     }
 
-    private void bodyPassed(ServerConnection server, ByteBuf in, int from) {
+    private void bodyForwarded(ServerConnection server, ByteBuf in, int from) {
         record(in, from);
         if (body.isFinished()) {
             if (in.isReadable()) {
                 // More than one response to one request: the connection cannot be trusted.
-                serverKeeps = false;
+                keepServer = false;
             }
             server.releaseConsumedInput();
             finished();
@@ -608,30 +608,30 @@ final class ResponseDownload implements SplicedBody.Source {
         if (out != null) {
             exchange.writeToClient(out);
         }
-        over = true;
-        exchange.answer(ErrorKind.BAD_RESPONSE_BODY);
+        ended = true;
+        exchange.respondWithError(ErrorKind.BAD_RESPONSE_BODY);
     }
 
     /** Called when the whole response has been sent or a tunnel has ended. */
     private void finished() {
-        over = true;
+        ended = true;
         ServerConnection server = exchange.server();
-        if (exchange.upload().isCut(exchange.client())) {
+        if (exchange.upload().isTruncated(exchange.client())) {
             ErrorKind.CLIENT_ABORTED.record(stream);
         } else if (awaitUpload(server) || awaitEndOfStream(server)) {
-            early = true;
+            respondedEarly = true;
             server.resumeReading();
             exchange.armTimers();
             return;
         }
-        exchange.responseDone(serverKeeps, clientKeeps);
+        exchange.responseDone(keepServer, keepClient);
     }
 
     /** Returns whether the exchange must continue so that a server that responded early gets the rest of the request. */
     private boolean awaitUpload(ServerConnection server) {
         boolean received = exchange.upload().isFinished();
-        boolean goesOn = received ? server.hasUnsent() : mayOutlast(stream.requestBuffer());
-        if (!goesOn || endsByClose() || !(server.isQuiet() || (!received && dropsUpload()))) {
+        boolean uploadContinues = received ? server.hasUnsent() : mayUploadAfterResponse(stream.requestBuffer());
+        if (!uploadContinues || endsByClose() || !(server.isOpenAndDrained() || (!received && dropsUpload()))) {
             return false;
         }
         // The server may parse the rest of the body as a request, and the next request as part of
@@ -646,8 +646,8 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Returns whether the server has closed and the request body is so short that discarding it is cheaper than closing the client connection. */
     boolean dropsUpload() {
         HttpHead request = stream.requestBuffer();
-        return over
-                && clientKeeps
+        return ended
+                && keepClient
                 && exchange.server().inputEnded()
                 && request.majorVersion() == 1
                 && request.contentLength() > 0
@@ -659,7 +659,7 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     /** Returns whether the upload may continue after the response. A client that expects 100 and is refused is unlikely to send the body (RFC 9110 section 10.1.1). */
-    boolean mayOutlast(HttpHead request) {
+    boolean mayUploadAfterResponse(HttpHead request) {
         if (isFromCache()) {
             return false;
         }
@@ -670,13 +670,13 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     /** Returns whether the response is fully sent but the exchange continues. */
-    boolean isEarly() {
-        return early;
+    boolean hasRespondedEarly() {
+        return respondedEarly;
     }
 
     /** Called when the upload progresses or stops. Returns true if only the upload was pending, after trying to finish the exchange. */
     boolean endsWithUpload() {
-        if (!early) {
+        if (!respondedEarly) {
             return false;
         }
         exchange.server().flush();
@@ -686,11 +686,11 @@ final class ResponseDownload implements SplicedBody.Source {
 
     /** Handles the end of the server's input. */
     void serverEnded() {
-        if (early) {
+        if (respondedEarly) {
             finished();
             return;
         }
-        if (over) {
+        if (ended) {
             return;
         }
         ServerConnection server = exchange.server();
@@ -709,11 +709,11 @@ final class ResponseDownload implements SplicedBody.Source {
         } else if (body.kind() == BodyKind.TUNNEL) {
             tunnelEnded(server);
         } else if (body.isCompleteAtClose()) {
-            serverKeeps = false;
+            keepServer = false;
             finished();
         } else {
-            over = true;
-            exchange.answer(ErrorKind.SERVER_ABORTED);
+            ended = true;
+            exchange.respondWithError(ErrorKind.SERVER_ABORTED);
         }
         exchange.client().flush();
     }
@@ -731,16 +731,16 @@ final class ResponseDownload implements SplicedBody.Source {
     }
 
     private void endedBeforeHead() {
-        over = true;
-        if (exchange.retry(RetryCondition.EMPTY_RESPONSE, anyByte)) {
+        ended = true;
+        if (exchange.retry(RetryCondition.EMPTY_RESPONSE, receivedAnyByte)) {
             return;
         }
-        if (!anyByte && FailedHandshake.endedLater(stream)) {
-            exchange.answer(ErrorKind.CONNECT_FAILED);
-        } else if (!anyByte && exchange.lostRace()) {
+        if (!receivedAnyByte && FailedHandshake.isCertificateRejected(stream)) {
+            exchange.respondWithError(ErrorKind.CONNECT_FAILED);
+        } else if (!receivedAnyByte && exchange.racedWithServerClose()) {
             exchange.closeSilently(ErrorKind.EMPTY_RESPONSE);
         } else {
-            exchange.answer(ErrorKind.EMPTY_RESPONSE);
+            exchange.respondWithError(ErrorKind.EMPTY_RESPONSE);
         }
     }
 

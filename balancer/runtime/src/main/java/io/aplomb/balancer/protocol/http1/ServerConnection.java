@@ -1,7 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.listener.EndOfOutput;
-import io.aplomb.balancer.listener.Input;
+import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.model.FastCgiApp;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
@@ -14,8 +14,8 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.TlsSessionFacts;
 import io.aplomb.balancer.transport.Addresses;
-import io.aplomb.balancer.transport.Faults;
-import io.aplomb.balancer.transport.KernelFigures;
+import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.balancer.transport.TcpMetrics;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.upstream.ServerHandler;
@@ -78,7 +78,7 @@ final class ServerConnection extends ServerHandler {
     private boolean authenticated;
 
     /** Protocol translator for a FastCGI server, otherwise null. */
-    private @Nullable FastCgiHandler interpreter;
+    private @Nullable FastCgiHandler fastCgi;
 
     ServerConnection(ServerPool pool, @Nullable String sharingKey, Exchange exchange) {
         this.server = pool.server();
@@ -127,10 +127,10 @@ final class ServerConnection extends ServerHandler {
         if (!server.backendRuntime().isRetired()) {
             return;
         }
-        ServerRuntime heir = server.newest();
-        if (authenticated && !heir.backendRuntime().isRetired() && heir.isReachedAs(server)) {
-            server = heir;
-            pool = ServerPool.of(heir, loop());
+        ServerRuntime successor = server.newest();
+        if (authenticated && !successor.backendRuntime().isRetired() && successor.isReachedAs(server)) {
+            server = successor;
+            pool = ServerPool.of(successor, loop());
         } else {
             close();
         }
@@ -149,7 +149,7 @@ final class ServerConnection extends ServerHandler {
         return StreamChannel.isUnprocessed(channel())
                 || (inputEnded
                         && acknowledgedBefore > 0
-                        && acknowledgedBefore == KernelFigures.acknowledgedBytes(channel()));
+                        && acknowledgedBefore == TcpMetrics.acknowledgedBytes(channel()));
     }
 
     /** Returns whether this is an HTTP/2 stream, which carries a single request. */
@@ -159,11 +159,11 @@ final class ServerConnection extends ServerHandler {
 
     /** Returns whether the state of the connection allows another request. */
     boolean isUsable() {
-        return isQuiet() && !isStream();
+        return isOpenAndDrained() && !isStream();
     }
 
     /** Returns whether the connection is open in both directions and has no unread input. */
-    boolean isQuiet() {
+    boolean isOpenAndDrained() {
         return connected && !closed && !inputEnded && input == null;
     }
 
@@ -180,27 +180,27 @@ final class ServerConnection extends ServerHandler {
     }
 
     /** Copies the connection's addresses and TLS details into the argument. */
-    void describe(StreamConnection facts) {
+    void describe(StreamConnection details) {
         if (description == null) {
             description = describeChannel();
         }
-        facts.copy(description);
+        details.copy(description);
     }
 
     private StreamConnection describeChannel() {
         Channel channel = channel();
         SocketAddress local = channel.localAddress();
         SocketAddress remote = channel.remoteAddress();
-        StreamConnection facts = new StreamConnection();
-        facts.open(
+        StreamConnection details = new StreamConnection();
+        details.open(
                 Addresses.ipOf(local),
                 Addresses.portOf(local),
                 Addresses.ipOf(remote),
                 Addresses.portOf(remote),
                 isStream() ? 2 : 1);
-        facts.tls(TlsSessionFacts.of(channel));
-        facts.tcp(() -> KernelFigures.of(channel));
-        return facts;
+        details.tls(TlsSessionFacts.of(channel));
+        details.tcp(() -> TcpMetrics.of(channel));
+        return details;
     }
 
     /** Returns the server side of a session snapshot. */
@@ -210,7 +210,7 @@ final class ServerConnection extends ServerHandler {
                 : SessionView.Side.of(
                         channel(),
                         input == null ? 0 : input.readableBytes(),
-                        stream.figures().bytesToClient(),
+                        stream.metrics().bytesToClient(),
                         leftMs);
     }
 
@@ -219,12 +219,12 @@ final class ServerConnection extends ServerHandler {
         exchange = borrower;
         if (!isPrivate) {
             inUse = true;
-            pool.useBegins();
+            pool.markInUse();
         }
     }
 
     /** Detaches the connection from its exchange and keeps it open. */
-    void giveBack() {
+    void release() {
         detach();
         resumeReading();
     }
@@ -244,49 +244,49 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** Moves the connection to another loop. It must be neither in use nor pooled. @param then receives the connection on the new loop, or null if it closed in the meantime */
-    void moveTo(ServerPool heir, Consumer<@Nullable ServerConnection> then) {
+    /** Moves the connection to another loop. It must be neither in use nor pooled. @param callback receives the connection on the new loop, or null if it closed in the meantime */
+    void moveTo(ServerPool successor, Consumer<@Nullable ServerConnection> callback) {
         channel()
                 .deregister()
                 .addListener(
                         _ -> {
                             Runnable next =
                                     isUsable()
-                                            ? () -> arriveAt(heir, then)
-                                            : () -> then.accept(null);
-                            heir.loop().execute(next);
+                                            ? () -> arriveAt(successor, callback)
+                                            : () -> callback.accept(null);
+                            successor.loop().execute(next);
                         });
     }
 
-    private void arriveAt(ServerPool heir, Consumer<@Nullable ServerConnection> then) {
-        pool = heir;
+    private void arriveAt(ServerPool successor, Consumer<@Nullable ServerConnection> callback) {
+        pool = successor;
         loop().executor()
                 .register(channel())
-                .addListener(done -> then.accept(done.isSuccess() && isUsable() ? this : null));
+                .addListener(done -> callback.accept(done.isSuccess() && isUsable() ? this : null));
     }
 
     /** Sets the handler that translates to FastCGI. Call before connecting. */
-    void speakThrough(FastCgiHandler handler) {
-        interpreter = handler;
+    void useFastCgi(FastCgiHandler handler) {
+        fastCgi = handler;
     }
 
     /** Hides framing added by the FastCGI translator, so that rules see the application's own response. */
     void beforeRules(HttpHead response) {
-        if (interpreter != null && interpreter.hasAddedFraming()) {
+        if (fastCgi != null && fastCgi.hasAddedFraming()) {
             MessageHeads.removeFraming(response);
         }
     }
 
     /** Adds the fields that an application leaves to its web server (RFC 3875 section 6.2.1). */
     void afterRules(HttpHead response, Stream stream) {
-        if (interpreter == null) {
+        if (fastCgi == null) {
             return;
         }
         if (!response.contains(FieldName.DATE)) {
-            long nowS = TimeUnit.MICROSECONDS.toSeconds(stream.world().wallClockUs());
+            long nowS = TimeUnit.MICROSECONDS.toSeconds(stream.environment().wallClockUs());
             response.add(FieldName.DATE, HttpDate.imfFixdate(nowS));
         }
-        if (interpreter.hasAddedFraming()) {
+        if (fastCgi.hasAddedFraming()) {
             Framing.restoreFields(response);
         }
     }
@@ -294,8 +294,8 @@ final class ServerConnection extends ServerHandler {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         output = new Output(ctx);
-        if (interpreter != null) {
-            ctx.pipeline().addBefore(ctx.name(), null, interpreter);
+        if (fastCgi != null) {
+            ctx.pipeline().addBefore(ctx.name(), null, fastCgi);
         }
     }
 
@@ -339,7 +339,7 @@ final class ServerConnection extends ServerHandler {
     private void endUse() {
         if (inUse) {
             inUse = false;
-            pool.useEnds();
+            pool.markUnused();
         }
     }
 
@@ -353,7 +353,7 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         count(Counter.H1_BYTES_IN, bytes);
-        input = Input.append(input, bytes);
+        input = InputBuffers.append(input, bytes);
         exchange.serverRead();
     }
 
@@ -387,14 +387,14 @@ final class ServerConnection extends ServerHandler {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         // The connection can neither receive nor send any more.
-        Faults.report(cause);
+        PipelineErrors.report(cause);
         acknowledgedBefore = 0;
         if (!connected) {
             failed(cause);
             return;
         }
         if (exchange != null) {
-            exchange.serverBroke(cause);
+            exchange.serverError(cause);
         }
         ended();
         close();
@@ -425,7 +425,7 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void count(Counter counter, ByteBuf bytes) {
-        if (interpreter == null && !isStream()) {
+        if (fastCgi == null && !isStream()) {
             server.backendRuntime().counters().add(loop().index(), counter, bytes.readableBytes());
         }
     }
@@ -436,10 +436,10 @@ final class ServerConnection extends ServerHandler {
     }
 
     /** Sends a request head, or its HTTP/2 or FastCGI equivalent. */
-    void begin(HttpHead head, Stream stream) {
+    void sendRequestHead(HttpHead head, Stream stream) {
         boolean watched =
                 server.backendRuntime().part().hold() != null && !head.methodToken().isIdempotent();
-        acknowledgedBefore = watched ? KernelFigures.acknowledgedBytes(channel()) : 0;
+        acknowledgedBefore = watched ? TcpMetrics.acknowledgedBytes(channel()) : 0;
         FastCgiApp application = ServerLease.applicationOf(server);
         if (isStream()) {
             StreamChannel.relay(Check.present(exchange, "exchange").client().channel(), channel());
@@ -479,7 +479,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Returns whether closing would lose unsent HTTP output. */
     boolean hasUnsent() {
-        return interpreter == null && output().unsentBytes() > 0;
+        return fastCgi == null && output().unsentBytes() > 0;
     }
 
     /** Runs a task once pending writes are sent, unless the connection is closed by then. */
@@ -510,7 +510,7 @@ final class ServerConnection extends ServerHandler {
                             if (channel() instanceof DuplexChannel duplex) {
                                 ChannelFuture _ = duplex.shutdownOutput();
                             }
-                            tellIfEnded();
+                            notifyIfEnded();
                         });
     }
 
@@ -520,7 +520,7 @@ final class ServerConnection extends ServerHandler {
     }
 
     /** Reports the end of the server's input again, now that both directions have finished. */
-    private void tellIfEnded() {
+    private void notifyIfEnded() {
         if (inputEnded && exchange != null) {
             exchange.serverEnded();
         }

@@ -7,7 +7,7 @@ import io.aplomb.balancer.model.BackendPart.HttpReuse;
 import io.aplomb.balancer.model.FastCgiApp;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiRequest;
-import io.aplomb.balancer.protocol.http2.ServerStreams;
+import io.aplomb.balancer.protocol.http2.Http2ServerPool;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
@@ -29,7 +29,7 @@ final class ServerLease {
     private boolean reused;
 
     /** Whether the next connection must be new, because a reused one was dead. */
-    private boolean afresh;
+    private boolean requiresNew;
 
     /** Incremented on every close, so that a pending takeover can detect that it is obsolete. */
     private int epoch;
@@ -72,12 +72,12 @@ final class ServerLease {
     }
 
     /** Makes the next acquisition open a new connection. */
-    void dialAfresh() {
-        afresh = true;
+    void requireNewConnection() {
+        requiresNew = true;
     }
 
-    void begin() {
-        afresh = false;
+    void reset() {
+        requiresNew = false;
         reused = false;
     }
 
@@ -85,16 +85,16 @@ final class ServerLease {
     void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
         FastCgiApp application = applicationOf(target);
         if (application != null
-                && !FastCgiRequest.isPossible(application, stream.requestBuffer())) {
-            exchange.answer(ErrorKind.NO_SCRIPT);
+                && !FastCgiRequest.canForward(application, stream.requestBuffer())) {
+            exchange.respondWithError(ErrorKind.NO_SCRIPT);
             return;
         }
         ServerPool pool = ServerPool.of(target, loop);
         String key = Dialer.sharingKey(target, stream);
         reused = false;
         ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
-        if (afresh) {
-            afresh = false;
+        if (requiresNew) {
+            requiresNew = false;
             dial(pool, key, order, client);
             // Allow only one retry for a stale connection, even if the new one is multiplexed.
             reused = false;
@@ -118,20 +118,20 @@ final class ServerLease {
             dial(pool, key, order, client);
             return;
         }
-        int askedIn = epoch;
+        int requestEpoch = epoch;
         pool.takeOver(
                 donor,
                 key,
                 order,
-                given -> {
-                    if (askedIn != epoch) {
-                        if (given != null) {
-                            given.enterPool();
+                moved -> {
+                    if (requestEpoch != epoch) {
+                        if (moved != null) {
+                            moved.enterPool();
                         }
-                    } else if (given == null) {
+                    } else if (moved == null) {
                         dial(pool, key, order, client);
                     } else {
-                        reuse(given);
+                        reuse(moved);
                     }
                 });
     }
@@ -150,31 +150,31 @@ final class ServerLease {
         HttpReuse reuse = target.backendRuntime().part().httpReuse();
         pool.makeRoom();
         ServerConnection fresh = new ServerConnection(pool, key, exchange);
-        if (reuse == HttpReuse.NEVER || target.config().isNobody()) {
+        if (reuse == HttpReuse.NEVER || target.config().isPlaceholder()) {
             fresh.makePrivate();
         }
         FastCgiApp application = applicationOf(target);
         if (application != null) {
-            fresh.speakThrough(interpreter(application));
+            fresh.useFastCgi(fastCgiHandler(application));
         }
         connection = fresh;
-        if (application != null && application.sharing() != null) {
+        if (application != null && application.multiplexing() != null) {
             String sharing =
                     reuse == HttpReuse.NEVER
                             ? client.privateConnections()
-                                    .ownKey(key, stream.figures().requestCounter())
+                                    .ownKey(key, stream.metrics().requestCounter())
                             : key;
             reused =
                     ApplicationPool.of(session)
                             .open(target, sharing, stream, session.dialer(), fresh);
-        } else if (ServerStreams.mayServe(target, stream)) {
+        } else if (Http2ServerPool.mayServe(target, stream)) {
             boolean exclusive = reuse == HttpReuse.NEVER || reuse == HttpReuse.SAFE;
             var claim =
-                    new ServerStreams.Claim(
+                    new Http2ServerPool.Claim(
                             key,
                             exclusive ? Connections.socketOf(client.channel()) : null,
                             order != ReuseOrder.NONE);
-            reused = ServerStreams.of(session).open(target, claim, stream, session, fresh);
+            reused = Http2ServerPool.of(session).open(target, claim, stream, session, fresh);
         } else {
             session.dialer().open(target, stream, fresh);
         }
@@ -186,7 +186,7 @@ final class ServerLease {
         return server.config().speaksFastCgi() ? server.backendRuntime().part().fastCgi() : null;
     }
 
-    private FastCgiHandler interpreter(FastCgiApp application) {
+    private FastCgiHandler fastCgiHandler(FastCgiApp application) {
         SessionServices services = session.services();
         return new FastCgiHandler(
                 session.headLimits(), line -> services.applicationError(application, line));
@@ -208,7 +208,7 @@ final class ServerLease {
     }
 
     /** Releases the connection, keeping it for another request if it is reusable. */
-    void giveBack(ClientConnection client) {
+    void release(ClientConnection client) {
         ServerConnection used = connection;
         if (used == null) {
             return;
@@ -220,7 +220,7 @@ final class ServerLease {
             return;
         }
         connection = null;
-        used.giveBack();
+        used.release();
         stream.leftServer(used.server(), true);
         if (used.isPrivate()) {
             client.privateConnections()

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.state.LoopPools;
-import io.aplomb.balancer.state.PoolFigures;
+import io.aplomb.balancer.state.PoolMetrics;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Pool of one loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn", "pool-low-conn", "pool-purge-delay"). <p>Only its own loop modifies it, so it needs no lock. A loop that lacks a connection reads the other loops' pools as a hint, and sends one of them a task to hand a connection over. */
-public final class ServerPool implements PoolFigures {
+public final class ServerPool implements PoolMetrics {
 
     /** A loop that runs short more often than this should open more connections of its own. */
     private static final int MAX_TAKEOVERS_PER_PERIOD = 200;
@@ -20,12 +20,12 @@ public final class ServerPool implements PoolFigures {
     private final Loop loop;
     private final IdleConnections unproven = new IdleConnections();
     private final IdleConnections proven = new IdleConnections();
-    private final ConnectionNeed need = new ConnectionNeed();
+    private final ConnectionDemand demand = new ConnectionDemand();
     private final Deadline purge =
             new Deadline() {
                 @Override
                 protected void expired(long nowMs) {
-                    close(need.purge(idle()));
+                    close(demand.purge(idle()));
                     armPurge();
                 }
             };
@@ -43,9 +43,9 @@ public final class ServerPool implements PoolFigures {
         if (server.pools().of(loop.index()) instanceof ServerPool known) {
             return known;
         }
-        ServerPool made = new ServerPool(server, loop);
-        server.pools().enter(loop.index(), made);
-        return made;
+        ServerPool created = new ServerPool(server, loop);
+        server.pools().register(loop.index(), created);
+        return created;
     }
 
     /** Makes all loops close their idle connections to a server. Callable from any thread. */
@@ -71,13 +71,13 @@ public final class ServerPool implements PoolFigures {
     }
 
     /** Records that a connection was opened or taken from the idle pool. */
-    void useBegins() {
-        need.taken();
+    void markInUse() {
+        demand.acquired();
         server.usedConnections().increment();
     }
 
-    void useEnds() {
-        need.released();
+    void markUnused() {
+        demand.released();
         server.usedConnections().decrement();
     }
 
@@ -125,19 +125,19 @@ public final class ServerPool implements PoolFigures {
         return takeovers <= MAX_TAKEOVERS_PER_PERIOD;
     }
 
-    /** Moves an idle connection from another loop to this one. @param then called later on this loop with the connection, or with null if it was taken or closed in the meantime */
+    /** Moves an idle connection from another loop to this one. @param callback called later on this loop with the connection, or with null if it was taken or closed in the meantime */
     void takeOver(
             ServerPool donor,
             @Nullable String key,
             ReuseOrder order,
-            Consumer<@Nullable ServerConnection> then) {
+            Consumer<@Nullable ServerConnection> callback) {
         donor.loop.execute(
                 () -> {
-                    ServerConnection given = donor.take(key, order);
-                    if (given == null) {
-                        loop.execute(() -> then.accept(null));
+                    ServerConnection moved = donor.take(key, order);
+                    if (moved == null) {
+                        loop.execute(() -> callback.accept(null));
                     } else {
-                        given.moveTo(this, then);
+                        moved.moveTo(this, callback);
                     }
                 });
     }
@@ -145,9 +145,9 @@ public final class ServerPool implements PoolFigures {
     /** Adds an idle connection. Returns false if the pool does not need it. */
     boolean offer(ServerConnection connection) {
 
-        boolean firstOfItsWorth = (connection.isProven() ? proven() : idle()) == 0;
-        boolean wanted = firstOfItsWorth || need.surplus(idle()) < server.config().poolLowConn();
-        if (!wanted || !loop.sockets().allowsIdle() || !server.admitIdle()) {
+        boolean firstOfItsKind = (connection.isProven() ? proven() : idle()) == 0;
+        boolean needed = firstOfItsKind || demand.surplus(idle()) < server.config().poolLowConn();
+        if (!needed || !loop.sockets().allowsIdle() || !server.admitIdle()) {
             return false;
         }
         kindOf(connection).add(connection);
@@ -163,7 +163,7 @@ public final class ServerPool implements PoolFigures {
 
     /** Closes one idle connection if file descriptors are scarce. Called before opening a new one. */
     void makeRoom() {
-        if (loop.sockets().isShort()) {
+        if (loop.sockets().isExhausted()) {
             close(1);
         }
     }
@@ -196,11 +196,11 @@ public final class ServerPool implements PoolFigures {
 
     @Override
     public int peak() {
-        return need.peak();
+        return demand.peak();
     }
 
     @Override
     public int needed() {
-        return need.estimate();
+        return demand.estimate();
     }
 }

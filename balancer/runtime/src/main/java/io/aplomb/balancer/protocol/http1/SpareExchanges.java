@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.EntryPoint;
 import io.aplomb.balancer.listener.SessionContext;
 import io.aplomb.balancer.transport.Loop;
 import java.util.ArrayDeque;
@@ -31,9 +31,9 @@ public final class SpareExchanges {
     }
 
     /** Returns the most recently used exchange, which may still be in the CPU cache, or a new one. */
-    Exchange take(Entrance entrance) {
-        Exchange known = entrance.session() == context ? spare.pollLast() : null;
-        return known != null ? known : new Exchange(entrance.session(), entrance.newStream());
+    Exchange take(EntryPoint entryPoint) {
+        Exchange known = entryPoint.session() == context ? spare.pollLast() : null;
+        return known != null ? known : new Exchange(entryPoint.session(), entryPoint.newStream());
     }
 
     /** Schedules the return of a loan for the end of this loop iteration. */
@@ -46,12 +46,12 @@ public final class SpareExchanges {
 
     private void reclaim() {
         for (ExchangeLoan loan = finished.poll(); loan != null; loan = finished.poll()) {
-            loan.settle();
+            loan.returnIfUnused();
         }
     }
 
     /** Returns an exchange to the pool, or disposes of it if the pool is full or its configuration is outdated. */
-    void keep(Exchange exchange) {
+    void offer(Exchange exchange) {
         if (context == null) {
             context = exchange.session();
         }

@@ -45,7 +45,7 @@ final class SplicedBody implements Splicer.Owner {
     }
 
     private static void start(Splice direction, Source source, Exchange exchange, Stream stream) {
-        if (SplicedDirection.isAsked(direction, exchange.client().entrance(), stream)) {
+        if (SplicedDirection.isEnabled(direction, exchange.client().entryPoint(), stream)) {
             Output client = exchange.client().output();
             Output server = exchange.server().output();
             boolean up = direction == Splice.REQUEST;
@@ -58,7 +58,7 @@ final class SplicedBody implements Splicer.Owner {
     }
 
     @Override
-    public boolean isOver() {
+    public boolean isFinished() {
         return exchange.number() != requestNumber
                 || !exchange.hasServer()
                 || !server.equals(exchange.server());
@@ -74,7 +74,7 @@ final class SplicedBody implements Splicer.Owner {
     }
 
     @Override
-    public long mostBytes() {
+    public long maxBytes() {
         return source.opaqueBytes();
     }
 

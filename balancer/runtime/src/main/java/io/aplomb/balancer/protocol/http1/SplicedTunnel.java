@@ -23,8 +23,8 @@ final class SplicedTunnel {
                                 && server.input() == null
                                 && client.isWritable();
         SplicedDirection.requests(stream, up, exchange::armTimers)
-                .start(client.entrance(), client.channel(), server.output());
+                .start(client.entryPoint(), client.channel(), server.output());
         SplicedDirection.responses(stream, down, exchange::armTimers)
-                .start(client.entrance(), server.channel(), client.output());
+                .start(client.entryPoint(), server.channel(), client.output());
     }
 }

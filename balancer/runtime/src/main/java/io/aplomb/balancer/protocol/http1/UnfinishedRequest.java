@@ -31,12 +31,12 @@ final class UnfinishedRequest {
     }
 
     /** Handles a request that its HTTP/2 stream did not deliver. */
-    void withheld(BadRequest how) {
-        switch (how) {
+    void undelivered(BadRequest reason) {
+        switch (reason) {
             case RESET -> refused(400, true);
             case ANSWER -> refused(400, false);
             case ABORTED -> {
-                stream.figures().heard();
+                stream.metrics().markClientData();
                 stream.countFrontend(Counter.REQUESTS);
                 ErrorKind.REQUEST_ABORTED.record(stream);
                 exchange.finishLog();
@@ -52,7 +52,7 @@ final class UnfinishedRequest {
         stream.tables().requestArrived();
         ErrorKind.BAD_REQUEST.record(stream);
         if (byReset) {
-            stream.figures().status(0);
+            stream.metrics().status(0);
             exchange.finishLog();
             exchange.client().resetMalformed();
             return;
@@ -68,7 +68,7 @@ final class UnfinishedRequest {
         }
         stream.countFrontend(Counter.REQUESTS);
         countInput();
-        exchange.reply(ErrorKind.REQUEST_TIMEOUT.answer(stream, false));
+        exchange.reply(ErrorKind.REQUEST_TIMEOUT.recordAndReply(stream, false));
     }
 
     /** Handles a client that half-closed and can still read an error response. */
@@ -80,7 +80,7 @@ final class UnfinishedRequest {
         }
         stream.countFrontend(Counter.REQUESTS);
         countInput();
-        exchange.reply(ErrorKind.REQUEST_ABORTED.answer(stream, false));
+        exchange.reply(ErrorKind.REQUEST_ABORTED.recordAndReply(stream, false));
     }
 
     /** Handles a client that disconnected. */
@@ -89,7 +89,7 @@ final class UnfinishedRequest {
             countInput();
             ErrorKind.REQUEST_ABORTED.record(stream);
             stream.countFrontend(Counter.REQUESTS);
-            stream.figures().status(ErrorKind.REQUEST_ABORTED.status());
+            stream.metrics().status(ErrorKind.REQUEST_ABORTED.status());
 
             exchange.finishLog();
         }
@@ -99,9 +99,9 @@ final class UnfinishedRequest {
     private void countInput() {
         int bytes = exchange.client().bufferedBytes();
         if (stream.requestBuffer().dialect() != Dialect.HAPROXY) {
-            stream.figures().addFromClient(bytes);
+            stream.metrics().addFromClient(bytes);
         } else if (bytes > 0) {
-            stream.figures().heard();
+            stream.metrics().markClientData();
         }
     }
 }

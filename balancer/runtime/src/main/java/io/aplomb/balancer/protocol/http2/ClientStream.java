@@ -14,14 +14,14 @@ import io.netty.util.ReferenceCountUtil;
 /** HTTP/2 stream opened by a client. Its handler reads the request and writes the response. */
 final class ClientStream extends FramedStream {
 
-    private final ClientStreams connection;
+    private final Http2ClientConnection connection;
     private HttpMethod method = HttpMethod.OTHER;
     private boolean rejected;
     private boolean schemeHttp;
     private boolean bodySkipped;
 
     /** Whether the request cannot be expressed in HTTP/1.1, so that the handler gets none of it. */
-    private boolean unfit;
+    private boolean untranslatable;
 
     /** Whether the handler has finished and would treat further input as a new request. */
     private boolean done;
@@ -32,7 +32,7 @@ final class ClientStream extends FramedStream {
     /** Whether the channel stays open only to limit the wait for the client's END_STREAM. */
     private boolean closesChannel;
 
-    ClientStream(ClientStreams connection, StreamChannel channel) {
+    ClientStream(Http2ClientConnection connection, StreamChannel channel) {
         super(connection, channel);
         this.connection = connection;
     }
@@ -52,7 +52,7 @@ final class ClientStream extends FramedStream {
     void onHeaders(FieldBlock fields, boolean end) throws Http2Exception {
         super.onHeaders(fields, end);
         accepted = true;
-        if (unfit && !isClosed()) {
+        if (untranslatable && !isClosed()) {
             channel()
                     .pipeline()
                     .fireUserEventTriggered(BadRequest.ANSWER)
@@ -62,22 +62,22 @@ final class ClientStream extends FramedStream {
 
     @Override
     boolean readHead(FieldBlock fields, boolean end) {
-        if (!RequestText.isWellFormed(fields)) {
+        if (!RequestTranslation.isWellFormed(fields)) {
             return false;
         }
-        method = RequestText.method(fields);
+        method = RequestTranslation.method(fields);
         schemeHttp = HttpScheme.HTTP.name().equals(fields.get(FieldBlock.Pseudo.SCHEME));
-        unfit = !RequestText.fitsRequestLine(fields);
-        if (!unfit) {
-            RequestText.write(fields, incoming().buffer(fields.textBytes()));
+        untranslatable = !RequestTranslation.fitsRequestLine(fields);
+        if (!untranslatable) {
+            RequestTranslation.write(fields, incoming().buffer(fields.textBytes()));
         }
-        incoming().beginBody(RequestText.body(fields, end), fields.contentLength());
+        incoming().startBody(RequestTranslation.body(fields, end), fields.contentLength());
         return true;
     }
 
     @Override
     boolean mayDeliver() {
-        return !done && !unfit && (!connection.isClosing() || isDraining());
+        return !done && !untranslatable && (!connection.isClosing() || isDraining());
     }
 
     /** Returns whether both messages are complete but the handler is still forwarding the request to a server that responded early. That does not require the client connection. */
@@ -105,11 +105,11 @@ final class ClientStream extends FramedStream {
     }
 
     @Override
-    boolean holdsEnd() {
+    boolean delaysEndStream() {
         FramedStream source = source();
         return source == null
                 ? bodySkipped
-                : source.isEndDue() || (bodySkipped && !relaysHeadOnly());
+                : source.awaitsEndStream() || (bodySkipped && !relaysHeadOnly());
     }
 
     /** Sends the response heads, each of which arrives in one buffer. Returns false if they must wait. */
@@ -131,7 +131,7 @@ final class ClientStream extends FramedStream {
             } else {
                 // gRPC signals errors with a head that ends the stream.
                 boolean empty =
-                        relaysHeadOnly() && bytes.readableBytes() == IncomingText.LAST_CHUNK_BYTES;
+                        relaysHeadOnly() && bytes.readableBytes() == IncomingMessage.LAST_CHUNK_BYTES;
                 sendHead(empty ? BodyKind.NONE : kind, head.contentLength());
             }
         }

@@ -25,8 +25,8 @@ final class FieldBlock {
     private static final AsciiString COOKIE = AsciiString.cached("cookie");
     private static final AsciiString CONTENT_LENGTH = AsciiString.cached("content-length");
     private static final AsciiString TE = AsciiString.cached("te");
-    private static final Alphabet NAME = new Alphabet("[" + Alphabet.TOKEN + "]");
-    private static final Alphabet VALUE = new Alphabet("[^\0\r\n]");
+    private static final CharacterClass NAME = new CharacterClass("[" + CharacterClass.TOKEN + "]");
+    private static final CharacterClass VALUE = new CharacterClass("[^\0\r\n]");
     private static final Pseudo[] PSEUDO = Pseudo.values();
     private static final int SEPARATOR_BYTES = 4;
 
@@ -65,7 +65,7 @@ final class FieldBlock {
         textBytes += name.length() + value.length() + SEPARATOR_BYTES;
         boolean valid =
                 !name.isEmpty()
-                        && (value.isEmpty() || VALUE.covers(value))
+                        && (value.isEmpty() || VALUE.matchesAll(value))
                         && (name.byteAt(0) == ':'
                                 ? addPseudo(name, value)
                                 : addRegular(name, value));
@@ -194,6 +194,6 @@ final class FieldBlock {
                 return false;
             }
         }
-        return NAME.covers(name);
+        return NAME.matchesAll(name);
     }
 }

@@ -40,18 +40,18 @@ final class FieldEncoder {
     private static final int INDEX_PREFIX = 0x0f;
     private static final int LENGTH_PREFIX = 0x7f;
     private static final int SWITCHING_PROTOCOLS = 101;
-    private static final int FIRST_CAPACITY_BYTES = 256;
+    private static final int INITIAL_CAPACITY_BYTES = 256;
 
     /** Static table and dropped names, indexed by name length. */
-    private static final Known[][] KNOWN = known();
+    private static final KnownName[][] KNOWN = known();
 
-    private record Known(FieldName name, int index) {}
+    private record KnownName(FieldName name, int index) {}
 
-    private byte[] block = new byte[FIRST_CAPACITY_BYTES];
+    private byte[] block = new byte[INITIAL_CAPACITY_BYTES];
     private int length;
-    private boolean owesTableSize;
+    private boolean tableSizePending;
 
-    private static Known[][] known() {
+    private static KnownName[][] known() {
         Map<String, Integer> indexes = new HashMap<>();
         for (String name : REGULAR.split("\\s")) {
             indexes.put(name, FIRST_REGULAR + indexes.size());
@@ -59,7 +59,7 @@ final class FieldEncoder {
         FieldBlock.CONNECTION_SPECIFIC.forEach(name -> indexes.put(name, DROPPED));
         indexes.put("http2-settings", DROPPED);
         int longest = indexes.keySet().stream().mapToInt(String::length).max().orElseThrow();
-        Known[][] known = new Known[longest + 1][];
+        KnownName[][] known = new KnownName[longest + 1][];
         Arrays.setAll(
                 known,
                 length ->
@@ -67,10 +67,10 @@ final class FieldEncoder {
                                 .filter(entry -> entry.getKey().length() == length)
                                 .map(
                                         entry ->
-                                                new Known(
+                                                new KnownName(
                                                         FieldName.of(entry.getKey()),
                                                         entry.getValue()))
-                                .toArray(Known[]::new));
+                                .toArray(KnownName[]::new));
         return known;
     }
 
@@ -84,14 +84,14 @@ final class FieldEncoder {
 
     /** Records that the peer limited its table size, which the next block must confirm (RFC 7541 section 4.2). */
     void tableSizeChanged() {
-        owesTableSize = true;
+        tableSizePending = true;
     }
 
     /** Encodes a response. An accepted upgrade becomes status 200 (RFC 8441 section 5). */
     void response(HttpHead head) {
-        begin();
+        startBlock();
         if (head.status() == SWITCHING_PROTOCOLS || head.status() == 200) {
-            octet(INDEXED_FIELD | STATUS_200);
+            writeByte(INDEXED_FIELD | STATUS_200);
         } else {
             field(STATUS_200, Integer.toString(head.status()));
         }
@@ -105,7 +105,7 @@ final class FieldEncoder {
 
     /** Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5). @param scheme the scheme for a target that has none */
     void request(HttpHead head, String scheme) {
-        begin();
+        startBlock();
         boolean upgrade = head.isUpgrade();
         field(METHOD, upgrade ? "CONNECT" : head.method());
         boolean hasAuthority = target(head, scheme);
@@ -122,7 +122,7 @@ final class FieldEncoder {
 
     /** Encodes trailers from CRLF-terminated lines. */
     void trailers(String lines) {
-        begin();
+        startBlock();
         for (String line : lines.split("\r\n")) {
             int colon = line.indexOf(':');
             String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
@@ -158,11 +158,11 @@ final class FieldEncoder {
         return true;
     }
 
-    private void begin() {
+    private void startBlock() {
         length = 0;
-        if (owesTableSize) {
-            owesTableSize = false;
-            octet(TABLE_SIZE_ZERO);
+        if (tableSizePending) {
+            tableSizePending = false;
+            writeByte(TABLE_SIZE_ZERO);
         }
     }
 
@@ -185,7 +185,7 @@ final class FieldEncoder {
 
     private static int indexOf(HttpHead head, int at) {
         if (head.nameLength(at) < KNOWN.length) {
-            for (Known known : KNOWN[head.nameLength(at)]) {
+            for (KnownName known : KNOWN[head.nameLength(at)]) {
                 if (head.nameEquals(at, known.name)) {
                     return known.index;
                 }
@@ -200,7 +200,7 @@ final class FieldEncoder {
     }
 
     private void field(String name, String value) {
-        octet(NEW_NAME);
+        writeByte(NEW_NAME);
         string(name);
         string(value);
     }
@@ -208,7 +208,7 @@ final class FieldEncoder {
     private void string(String text) {
         integer(text.length(), LENGTH_PREFIX);
         for (int i = 0; i < text.length(); i++) {
-            octet(text.charAt(i));
+            writeByte(text.charAt(i));
         }
     }
 
@@ -221,17 +221,17 @@ final class FieldEncoder {
 
     /** Encodes an integer (RFC 7541 section 5.1). {@code prefix} is the largest value that fits in the prefix. */
     private void integer(int value, int prefix) {
-        octet(Math.min(value, prefix));
+        writeByte(Math.min(value, prefix));
         if (value >= prefix) {
             int rest = value - prefix;
             for (; rest > 0x7f; rest >>>= 7) {
-                octet(rest | 0x80);
+                writeByte(rest | 0x80);
             }
-            octet(rest);
+            writeByte(rest);
         }
     }
 
-    private void octet(int value) {
+    private void writeByte(int value) {
         reserve(1);
         block[length++] = (byte) value;
     }

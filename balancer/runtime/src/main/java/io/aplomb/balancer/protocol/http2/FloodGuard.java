@@ -34,12 +34,12 @@ final class FloodGuard {
 
     /** Records that a stream was opened or body bytes were transferred in either direction. */
     void progress() {
-        frames.give(FRAMES_PER_PROGRESS);
+        frames.refill(FRAMES_PER_PROGRESS);
     }
 
     /** Records that a stream received its complete response. */
     void served() {
-        resets.give(1);
+        resets.refill(1);
     }
 
     boolean isFlooded(long nowMs) {
@@ -62,7 +62,7 @@ final class FloodGuard {
             fullAtMs = Math.max(fullAtMs, nowMs) + tokenMs;
         }
 
-        void give(int tokens) {
+        void refill(int tokens) {
             fullAtMs -= tokens * tokenMs;
         }
 

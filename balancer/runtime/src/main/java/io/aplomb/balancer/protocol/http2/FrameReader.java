@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.http2;
 
-import io.aplomb.balancer.listener.Input;
+import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.http.HeadLimits;
 import io.netty.buffer.ByteBuf;
@@ -54,7 +54,7 @@ final class FrameReader extends Http2FrameAdapter {
 
     /** Takes ownership of the bytes and reads all complete frames. @throws Http2Exception for a connection error */
     void read(ChannelHandlerContext ctx, ByteBuf bytes) throws Http2Exception {
-        ByteBuf in = Input.append(input, bytes);
+        ByteBuf in = InputBuffers.append(input, bytes);
         input = null;
         try {
             boolean more = !awaitsPreface || readPreface(in);

@@ -19,13 +19,13 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     /** The size that every peer accepts; longer frames would only delay other streams. */
     static final int MAX_PAYLOAD_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
 
-    private static final int FIRST_CAPACITY_BYTES = 2_048;
+    private static final int INITIAL_CAPACITY_BYTES = 2_048;
     private static final int FLAGS_OFFSET = 4;
 
     private final Consumer<ChannelHandlerContext> flusher;
-    private final ChannelHandlerContext behind;
-    private @Nullable ByteBuf gathered;
-    private boolean flushAsked;
+    private final ChannelHandlerContext nextContext;
+    private @Nullable ByteBuf pending;
+    private boolean flushRequested;
 
     /** Stream id of the last buffered frame if it is DATA, otherwise 0. The next field is that frame's offset. */
     private int lastDataStream;
@@ -33,9 +33,9 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     private int lastFrameIndex;
     private int backlog;
 
-    /** Creates a writer. @param behind the context of the handler before which the writer is inserted @param flusher flushes a context, immediately or soon */
-    FrameWriter(ChannelHandlerContext behind, Consumer<ChannelHandlerContext> flusher) {
-        this.behind = behind;
+    /** Creates a writer. @param nextContext the context of the handler before which the writer is inserted @param flusher flushes a context, immediately or soon */
+    FrameWriter(ChannelHandlerContext nextContext, Consumer<ChannelHandlerContext> flusher) {
+        this.nextContext = nextContext;
         this.flusher = flusher;
     }
 
@@ -61,10 +61,10 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
     /** Writes {@code count} bytes as DATA, extending the stream's last frame if it is still buffered and has room. */
     void data(int stream, ByteBuf source, int count) {
-        if (gathered != null
+        if (pending != null
                 && lastDataStream == stream
-                && gathered.readableBytes() + count <= MAX_PAYLOAD_BYTES) {
-            gathered.setMedium(lastFrameIndex, gathered.getMedium(lastFrameIndex) + count)
+                && pending.readableBytes() + count <= MAX_PAYLOAD_BYTES) {
+            pending.setMedium(lastFrameIndex, pending.getMedium(lastFrameIndex) + count)
                     .writeBytes(source, count);
             return;
         }
@@ -74,8 +74,8 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
     /** Sends END_STREAM on the stream's last DATA frame if that is still buffered and {@code alone} is false, otherwise on an empty frame. */
     void endStream(int stream, boolean alone) {
-        if (!alone && gathered != null && lastDataStream == stream) {
-            gathered.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);
+        if (!alone && pending != null && lastDataStream == stream) {
+            pending.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);
         } else {
             frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, stream, 0);
         }
@@ -115,25 +115,25 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
     /** Writes a frame header and returns the buffer for its payload. */
     private ByteBuf frame(byte type, int flags, int stream, int payloadBytes) {
-        if (gathered != null && gathered.readableBytes() + payloadBytes > MAX_PAYLOAD_BYTES) {
-            handOver();
+        if (pending != null && pending.readableBytes() + payloadBytes > MAX_PAYLOAD_BYTES) {
+            writePending();
         }
-        if (gathered == null) {
+        if (pending == null) {
             int bytes = Http2CodecUtil.FRAME_HEADER_LENGTH + payloadBytes;
-            gathered = behind.alloc().ioBuffer(Math.max(FIRST_CAPACITY_BYTES, bytes));
+            pending = nextContext.alloc().ioBuffer(Math.max(INITIAL_CAPACITY_BYTES, bytes));
         }
-        backlog = behind.channel().isWritable() ? 0 : backlog + 1;
+        backlog = nextContext.channel().isWritable() ? 0 : backlog + 1;
         lastDataStream = 0;
-        lastFrameIndex = gathered.writerIndex();
-        return gathered.writeInt(payloadBytes << 8 | type).writeByte(flags).writeInt(stream);
+        lastFrameIndex = pending.writerIndex();
+        return pending.writeInt(payloadBytes << 8 | type).writeByte(flags).writeInt(stream);
     }
 
     /** Writes the buffered frames to the channel without flushing. */
-    void handOver() {
-        ByteBuf frames = gathered;
-        gathered = null;
-        if (frames != null && behind.channel().isActive()) {
-            ChannelFuture _ = behind.write(frames, behind.voidPromise());
+    void writePending() {
+        ByteBuf frames = pending;
+        pending = null;
+        if (frames != null && nextContext.channel().isActive()) {
+            ChannelFuture _ = nextContext.write(frames, nextContext.voidPromise());
         } else {
             ReferenceCountUtil.release(frames);
         }
@@ -141,31 +141,31 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
     /** Schedules a flush for the end of this loop iteration. */
     void flushSoon() {
-        if (behind.isRemoved()) {
-            handOver();
-        } else if (gathered != null && !flushAsked) {
-            flushAsked = true;
-            flusher.accept(behind);
+        if (nextContext.isRemoved()) {
+            writePending();
+        } else if (pending != null && !flushRequested) {
+            flushRequested = true;
+            flusher.accept(nextContext);
         }
     }
 
     @Override
     public void flush(ChannelHandlerContext ctx) {
-        flushAsked = false;
+        flushRequested = false;
         // While the peer is not reading, keep packing small frames into the same buffer.
         if (backlog == 0 || ctx.channel().isWritable() || isFull()) {
-            handOver();
+            writePending();
         }
         ctx.flush();
     }
 
     private boolean isFull() {
-        return gathered != null && gathered.readableBytes() >= FIRST_CAPACITY_BYTES;
+        return pending != null && pending.readableBytes() >= INITIAL_CAPACITY_BYTES;
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        ReferenceCountUtil.release(gathered);
-        gathered = null;
+        ReferenceCountUtil.release(pending);
+        pending = null;
     }
 }

@@ -16,7 +16,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     private final Multiplexer connection;
     private final StreamChannel channel;
-    private final IncomingText incoming;
+    private final IncomingMessage incoming;
     private final BodyReader outgoing = new BodyReader();
 
     /** The stream id, or 0 while the stream is idle. */
@@ -36,7 +36,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     private boolean endedWithHead;
 
     /** Whether the handler must be notified of the end of input after the last bytes. */
-    private boolean owesShutdown;
+    private boolean shutdownPending;
 
     /** The stream whose message this one forwards ({@code source}), and the one that forwards this stream's message ({@code sink}). */
     private @Nullable FramedStream source;
@@ -46,7 +46,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     FramedStream(Multiplexer connection, StreamChannel channel) {
         this.connection = connection;
         this.channel = channel;
-        this.incoming = new IncomingText(channel.alloc());
+        this.incoming = new IncomingMessage(channel.alloc());
     }
 
     // ---- differences between client and server streams
@@ -63,12 +63,12 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     }
 
     /** Returns whether the incoming message is complete as HTTP/1.1 and only END_STREAM is outstanding. */
-    boolean isEndDue() {
+    boolean awaitsEndStream() {
         return !closed && incoming.lacksOnlyEnd();
     }
 
     /** Returns whether to delay our END_STREAM although the outgoing message is complete. */
-    boolean holdsEnd() {
+    boolean delaysEndStream() {
         return false;
     }
 
@@ -94,7 +94,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return channel;
     }
 
-    final IncomingText incoming() {
+    final IncomingMessage incoming() {
         return incoming;
     }
 
@@ -201,11 +201,11 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         } else if (uncreditedBytes > connection.receiveWindowBytes()) {
             fail(Http2Error.FLOW_CONTROL_ERROR);
         } else {
-            boolean taken = incoming.add(data);
-            if (taken) {
+            boolean added = incoming.add(data);
+            if (added) {
                 connection.creditSoon();
             }
-            received(taken && (!end || incoming.end("")));
+            received(added && (!end || incoming.end("")));
         }
     }
 
@@ -216,7 +216,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
         connection.markReadable(this);
         if (incoming.isEnded()) {
-            owesShutdown = incoming.isTunnel() && (headSent || !endedWithHead);
+            shutdownPending = incoming.isTunnel() && (headSent || !endedWithHead);
             if (sink != null) {
                 sink.endIfComplete();
                 sink.connection.writer().flushSoon();
@@ -227,7 +227,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     /** Ends the input, whether or not the message is complete. */
     final void shutDownInput() {
-        owesShutdown = true;
+        shutdownPending = true;
         connection.markReadable(this);
     }
 
@@ -244,8 +244,8 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         if (text != null) {
             channel.pipeline().fireChannelRead(text).fireChannelReadComplete();
         }
-        if (owesShutdown && channel.isOpen() && mayDeliver()) {
-            owesShutdown = false;
+        if (shutdownPending && channel.isOpen() && mayDeliver()) {
+            shutdownPending = false;
             channel.pipeline()
                     .fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE)
                     .fireChannelReadComplete();
@@ -255,7 +255,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     // ---- output
 
     /** Adjusts the send window. Returns false if it overflows. */
-    final boolean widen(int bytes) {
+    final boolean adjustSendWindow(int bytes) {
         sendWindowBytes += bytes;
         if (unsentBytes > 0 && sendWindowBytes > 0) {
             connection.enqueue(this);
@@ -266,15 +266,15 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     /** Sends the connection encoder's current block as the final head, followed by a body of the given kind. */
     final void sendHead(BodyKind kind, long lengthBytes) {
         headSent = true;
-        outgoing.begin(kind, lengthBytes, Compliance.RELAXED);
+        outgoing.start(kind, lengthBytes, Compliance.RELAXED);
         outgoing.keepTrailers();
         boolean endedLater = source != null && source.incoming.isEnded() && !source.endedWithHead;
-        endSent = kind == BodyKind.NONE && !endedLater && !holdsEnd();
+        endSent = kind == BodyKind.NONE && !endedLater && !delaysEndStream();
         connection.writer().headers(id, connection.encoder(), endSent);
         if (kind == BodyKind.TUNNEL && endedWithHead) {
             // Had the end of input been signaled before the tunnel existed, the handler would have
             // aborted the request.
-            owesShutdown = true;
+            shutdownPending = true;
             channel.deliverLater();
         }
         endIfComplete();
@@ -307,8 +307,8 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     }
 
     private void endIfComplete() {
-        boolean trailersMayCome = source != null && source.isEndDue();
-        if (outgoing.isFinished() && !trailersMayCome && !holdsEnd()) {
+        boolean trailersMayCome = source != null && source.awaitsEndStream();
+        if (outgoing.isFinished() && !trailersMayCome && !delaysEndStream()) {
             sendEnd();
         }
     }

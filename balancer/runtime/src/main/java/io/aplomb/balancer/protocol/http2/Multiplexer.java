@@ -2,7 +2,7 @@ package io.aplomb.balancer.protocol.http2;
 
 import io.aplomb.balancer.model.GlobalSettings;
 import io.aplomb.balancer.state.Counter;
-import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.base.Check;
 import io.aplomb.http.HeadLimits;
 import io.netty.buffer.ByteBuf;
@@ -57,10 +57,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     private boolean creditDue;
 
     /** Extra increment in the connection's first WINDOW_UPDATE. */
-    private int wideningBytes = Integer.MAX_VALUE - DEFAULT_WINDOW_BYTES;
+    private int initialIncrementBytes = Integer.MAX_VALUE - DEFAULT_WINDOW_BYTES;
 
     /** The last stream that was reset with STREAM_CLOSED. Its further DATA frames are ignored. */
-    private int toldClosedId;
+    private int lastClosedResetId;
 
     private int glitches;
     private boolean closing;
@@ -103,7 +103,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     void onConnectionError() {}
 
     /** Called when the peer sends or provokes a stream reset. */
-    void blame() {}
+    void onPeerCausedReset() {}
 
     /** Called when body bytes have been transferred. */
     void progress() {}
@@ -203,7 +203,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         glitches++;
         count(Counter.H2_STREAM_ERRORS);
         count(Counter.H2_SENT_RESETS);
-        blame();
+        onPeerCausedReset();
     }
 
     void sendReset(int id, Http2Error error) {
@@ -278,8 +278,8 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
         if (stream != null) {
             stream.onData(data, paddedBytes, end);
-        } else if (id != toldClosedId) {
-            toldClosedId = id;
+        } else if (id != lastClosedResetId) {
+            lastClosedResetId = id;
             sendReset(id, Http2Error.STREAM_CLOSED);
         }
     }
@@ -292,7 +292,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     final void onReset(int id, boolean refused) throws Http2Exception {
         FramedStream stream = find(id);
         if (stream != null) {
-            blame();
+            onPeerCausedReset();
             stream.abort(refused);
         }
     }
@@ -311,7 +311,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         Integer window = settings.initialWindowSize();
         if (window != null) {
             for (FramedStream stream : streams.values()) {
-                if (!stream.widen(window - initialSendWindowBytes)) {
+                if (!stream.adjustSendWindow(window - initialSendWindowBytes)) {
                     throw new Http2Exception(Http2Error.FLOW_CONTROL_ERROR); // section 6.9.2
                 }
             }
@@ -329,7 +329,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
             return;
         }
         FramedStream stream = find(id);
-        if (stream != null && !stream.widen(bytes)) {
+        if (stream != null && !stream.adjustSendWindow(bytes)) {
             stream.fail(Http2Error.FLOW_CONTROL_ERROR);
         }
     }
@@ -349,12 +349,12 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         readable.clear();
         if (creditDue && uncreditedBytes > 0 && !closing) {
             creditDue = false;
-            if (uncreditedBytes > Integer.MAX_VALUE - wideningBytes) {
-                wideningBytes = Integer.MAX_VALUE - uncreditedBytes;
+            if (uncreditedBytes > Integer.MAX_VALUE - initialIncrementBytes) {
+                initialIncrementBytes = Integer.MAX_VALUE - uncreditedBytes;
             }
-            writer().windowUpdate(0, uncreditedBytes + wideningBytes);
+            writer().windowUpdate(0, uncreditedBytes + initialIncrementBytes);
             uncreditedBytes = 0;
-            wideningBytes = 0;
+            initialIncrementBytes = 0;
         }
     }
 
@@ -424,7 +424,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     /** Closes after pending writes. The caller must enforce a timeout. */
     final void closeAfterFlush() {
         closing = true;
-        writer().handOver();
+        writer().writePending();
         context().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
@@ -441,7 +441,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        Faults.report(cause);
+        PipelineErrors.report(cause);
         closing = true;
         ChannelFuture _ = ctx.close();
     }

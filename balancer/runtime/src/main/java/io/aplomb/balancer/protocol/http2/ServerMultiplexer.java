@@ -16,11 +16,11 @@ abstract class ServerMultiplexer extends Multiplexer {
 
     private long grantedStreams = Long.MAX_VALUE;
     private int channels;
-    private boolean leaving;
+    private boolean draining;
     private boolean offersUpgrades;
 
     /** Whether an idle stream was reset, after which no new stream may be opened. The connection still goes idle, because closing while the server sends its preface would cause a TCP reset. */
-    private boolean spoilt;
+    private boolean unusable;
 
     ServerMultiplexer(
             GlobalSettings.Http2 tuning,
@@ -35,9 +35,9 @@ abstract class ServerMultiplexer extends Multiplexer {
     /** Called when the last channel has closed and the connection stays open. */
     void onIdle() {}
 
-    final boolean hasRoom() {
-        return !leaving
-                && !spoilt
+    final boolean hasCapacity() {
+        return !draining
+                && !unusable
                 && !isClosing()
                 && context().channel().isActive()
                 && channels < Math.min(grantedStreams, maxStreams());
@@ -61,7 +61,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         if (channels == 1) {
             // As HAProxy does. Resetting an idle stream breaks the connection, so do it only if no
             // other stream uses it.
-            spoilt = true;
+            unusable = true;
             stream.reset(Http2Error.INTERNAL_ERROR);
         } else {
             stream.abort();
@@ -72,7 +72,7 @@ abstract class ServerMultiplexer extends Multiplexer {
     final int nextStreamId() {
         int id = (lastStreamId() + 1) | 1;
         lastStreamId(id);
-        leaving |= id == Integer.MAX_VALUE; // RFC 9113 section 5.1.1
+        draining |= id == Integer.MAX_VALUE; // RFC 9113 section 5.1.1
         return id;
     }
 
@@ -103,7 +103,7 @@ abstract class ServerMultiplexer extends Multiplexer {
 
     @Override
     final void onGoAway(int lastId) {
-        leave();
+        drain();
         for (FramedStream stream : streams()) {
             if (stream.id() > lastId) {
                 stream.abort(true);
@@ -112,8 +112,8 @@ abstract class ServerMultiplexer extends Multiplexer {
     }
 
     /** Stops opening streams and closes after the last one. */
-    final void leave() {
-        leaving = true;
+    final void drain() {
+        draining = true;
         if (channels == 0) {
             fail(Http2Error.NO_ERROR);
         }
@@ -132,7 +132,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         if (--channels > 0 || isClosing()) {
             return;
         }
-        if (leaving) {
+        if (draining) {
             fail(Http2Error.NO_ERROR);
         } else {
             onIdle();

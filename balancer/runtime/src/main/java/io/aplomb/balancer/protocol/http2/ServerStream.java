@@ -15,7 +15,7 @@ final class ServerStream extends FramedStream {
     private HttpMethod method = HttpMethod.OTHER;
 
     /** Fields to add to a 2xx response to an upgrade; null for other requests. */
-    private @Nullable String agreement;
+    private @Nullable String upgradeFields;
 
     private @Nullable Runnable afterEnd;
 
@@ -26,9 +26,9 @@ final class ServerStream extends FramedStream {
 
     // ---- the request
 
-    void begin(StreamRequest request) {
+    void sendRequest(StreamRequest request) {
         HttpHead head = request.head();
-        agreement = head.isUpgrade() ? ResponseText.agreementTo(head) : null;
+        upgradeFields = head.isUpgrade() ? ResponseTranslation.upgradeFieldsFor(head) : null;
         method = head.isUpgrade() ? HttpMethod.CONNECT : head.methodToken();
         open(connection.nextStreamId());
         if (head.isUpgrade() && !connection.offersUpgrades()) {
@@ -58,36 +58,36 @@ final class ServerStream extends FramedStream {
 
     @Override
     boolean readHead(FieldBlock fields, boolean end) {
-        int status = ResponseText.status(fields);
+        int status = ResponseTranslation.status(fields);
         if (status < 0) {
-            ResponseText.writeMalformed(incoming().buffer(0));
+            ResponseTranslation.writeMalformed(incoming().buffer(0));
             return false;
         }
-        BodyKind body = status < 200 ? null : ResponseText.body(fields, status, method);
+        BodyKind body = status < 200 ? null : ResponseTranslation.body(fields, status, method);
         ByteBuf out = incoming().buffer(fields.textBytes());
-        if (body == BodyKind.TUNNEL && agreement != null) {
-            ResponseText.writeAgreement(fields, agreement, out);
+        if (body == BodyKind.TUNNEL && upgradeFields != null) {
+            ResponseTranslation.writeUpgrade(fields, upgradeFields, out);
         } else {
-            ResponseText.write(fields, out);
+            ResponseTranslation.write(fields, out);
         }
         if (body == null) {
             out.writeShort(FieldBlock.CRLF);
         } else {
-            incoming().beginBody(body, fields.contentLength());
+            incoming().startBody(body, fields.contentLength());
         }
         return true;
     }
 
     /** Also waits after a HEAD request, because a proxy that converted it to GET ends the stream only after skipping the body. */
     @Override
-    boolean isEndDue() {
-        return super.isEndDue()
+    boolean awaitsEndStream() {
+        return super.awaitsEndStream()
                 || (method == HttpMethod.HEAD && !isClosed() && !incoming().isEnded());
     }
 
     /** See {@link StreamChannel#awaitEnd}. */
     boolean awaitEnd(Runnable task) {
-        afterEnd = isEndDue() ? task : null;
+        afterEnd = awaitsEndStream() ? task : null;
         return afterEnd != null;
     }
 
@@ -112,7 +112,7 @@ final class ServerStream extends FramedStream {
 
     @Override
     void onAbandoned() {
-        boolean endsWithServer = agreement != null || !incoming().isTunnel();
+        boolean endsWithServer = upgradeFields != null || !incoming().isTunnel();
         if (method == HttpMethod.CONNECT && incoming().isEnded() && endsWithServer) {
             sendEnd(); // ends an upgrade or a refused tunnel
         }

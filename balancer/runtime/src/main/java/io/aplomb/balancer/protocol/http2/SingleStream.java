@@ -29,7 +29,7 @@ public final class SingleStream implements AutoCloseable {
                 }
             };
     private final EmbeddedChannel connection = new EmbeddedChannel(multiplexer);
-    private final ByteBuf answer = Unpooled.buffer();
+    private final ByteBuf response = Unpooled.buffer();
     private final Channel stream = multiplexer.open(new Collector());
     private @Nullable Runnable unsent;
 
@@ -61,14 +61,14 @@ public final class SingleStream implements AutoCloseable {
     }
 
     /** Processes bytes from the server and takes ownership of the buffer. */
-    public void input(ByteBuf octets) {
-        connection.writeInbound(octets);
+    public void input(ByteBuf data) {
+        connection.writeInbound(data);
     }
 
     /** Reads the available part of the response, in HTTP/1.1 format. Returns the number of bytes read. */
-    public int answer(byte[] into, int offset) {
-        int count = Math.min(answer.readableBytes(), into.length - offset);
-        answer.readBytes(into, offset, count);
+    public int readResponse(byte[] into, int offset) {
+        int count = Math.min(response.readableBytes(), into.length - offset);
+        response.readBytes(into, offset, count);
         return count;
     }
 
@@ -87,7 +87,7 @@ public final class SingleStream implements AutoCloseable {
     private final class Collector extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
-            answer.writeBytes((ByteBuf) message);
+            response.writeBytes((ByteBuf) message);
             ReferenceCountUtil.release(message);
         }
 

@@ -116,7 +116,7 @@ public final class StreamChannel extends VirtualChannel {
     @Override
     protected Object filterOutboundMessage(Object message) {
         if (message instanceof StreamRequest request && stream instanceof ServerStream server) {
-            server.begin(request);
+            server.sendRequest(request);
             return Unpooled.EMPTY_BUFFER;
         }
         if (message == EndOfOutput.REUSABLE && stream instanceof ClientStream client) {

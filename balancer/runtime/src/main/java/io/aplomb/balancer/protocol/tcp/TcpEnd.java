@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.tcp;
 
-import io.aplomb.balancer.listener.Input;
+import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.tls.HalfClose;
 import io.aplomb.balancer.transport.Loop;
@@ -60,7 +60,7 @@ final class TcpEnd {
     }
 
     void received(ByteBuf bytes) {
-        input = Input.append(input, bytes);
+        input = InputBuffers.append(input, bytes);
     }
 
     @Nullable ByteBuf input() {
@@ -119,7 +119,7 @@ final class TcpEnd {
     }
 
     /** Writes all buffered input of the other end to this one. Returns the number of bytes. */
-    int take(TcpEnd other) {
+    int forwardFrom(TcpEnd other) {
         ByteBuf bytes = other.input;
         other.input = null;
         if (bytes == null) {
@@ -151,8 +151,8 @@ final class TcpEnd {
                 });
     }
 
-    /** Closes after pending writes. @param patienceMs how long to wait for a peer that does not read */
-    void closeAfterFlush(long patienceMs) {
+    /** Closes after pending writes. @param timeoutMs how long to wait for a peer that does not read */
+    void closeAfterFlush(long timeoutMs) {
         if (closed) {
             return;
         }
@@ -165,7 +165,7 @@ final class TcpEnd {
                     () -> {
                         ChannelFuture _ = ctx.close();
                     };
-            Future<?> limit = ctx.executor().schedule(close, patienceMs, TimeUnit.MILLISECONDS);
+            Future<?> limit = ctx.executor().schedule(close, timeoutMs, TimeUnit.MILLISECONDS);
             last.addListener(_ -> limit.cancel(false));
         }
         last.addListener(

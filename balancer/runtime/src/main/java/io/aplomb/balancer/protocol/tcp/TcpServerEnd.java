@@ -2,7 +2,7 @@ package io.aplomb.balancer.protocol.tcp;
 
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.HalfClose;
-import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.ServerHandler;
 import io.netty.buffer.ByteBuf;
@@ -39,9 +39,9 @@ final class TcpServerEnd extends ServerHandler {
     }
 
     /** Abandons the connection after pending writes, or immediately if it is still connecting and so could never flush. */
-    void abandonAfterFlush(long patienceMs) {
+    void abandonAfterFlush(long timeoutMs) {
         if (connected) {
-            end.closeAfterFlush(patienceMs);
+            end.closeAfterFlush(timeoutMs);
         }
         abandon();
     }
@@ -108,7 +108,7 @@ final class TcpServerEnd extends ServerHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        Faults.report(cause);
+        PipelineErrors.report(cause);
         if (connected) {
             broken();
         } else {

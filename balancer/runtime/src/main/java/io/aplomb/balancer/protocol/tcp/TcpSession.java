@@ -1,9 +1,9 @@
 package io.aplomb.balancer.protocol.tcp;
 
-import io.aplomb.balancer.listener.Accounts;
-import io.aplomb.balancer.listener.Activity;
-import io.aplomb.balancer.listener.Arrival;
-import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.ByteAccounting;
+import io.aplomb.balancer.listener.ActivityTracker;
+import io.aplomb.balancer.listener.ConnectionSetup;
+import io.aplomb.balancer.listener.EntryPoint;
 import io.aplomb.balancer.listener.HandshakeError;
 import io.aplomb.balancer.listener.HttpUpgrade;
 import io.aplomb.balancer.listener.LiveSession;
@@ -25,13 +25,13 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.tls.TlsSessionFacts;
 import io.aplomb.balancer.transport.Addresses;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Deadline;
-import io.aplomb.balancer.transport.Faults;
-import io.aplomb.balancer.transport.KernelFigures;
+import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.balancer.transport.TcpMetrics;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.RunQueue;
 import io.aplomb.balancer.transport.SilentDrop;
@@ -59,11 +59,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         implements Dispatch.Owner, LiveSession {
 
     /** Minimum time to keep a closing connection whose peer does not read. */
-    private static final long MIN_PATIENCE_MS = 1_000;
+    private static final long MIN_TIMEOUT_MS = 1_000;
 
     private enum State {
         /** Handshakes before the session. */
-        ARRIVING,
+        HANDSHAKING,
         /** Content rules are waiting for data. */
         INSPECTING,
         /** A server connection is being acquired. */
@@ -71,41 +71,41 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         /** Data is being relayed. */
         RELAYING,
         /** Ended and logged. */
-        OVER
+        ENDED
     }
 
-    private final Entrance entrance;
+    private final EntryPoint entryPoint;
     private final SessionContext session;
     private final Loop loop;
     private final Stream stream;
     private final Dispatch dispatch;
-    private final Accounts accounts = new Accounts();
-    private final Activity activity = new Activity();
-    private final Inspected inspected = new Inspected();
+    private final ByteAccounting byteAccounting = new ByteAccounting();
+    private final ActivityTracker activity = new ActivityTracker();
+    private final InspectedPayload inspected = new InspectedPayload();
     private final RuleWait ruleWait;
     private final TcpEnd client;
     private final Deadline clientDeadline = deadline(true);
     private final Deadline serverDeadline = deadline(false);
     private @Nullable TcpServerEnd serverEnd;
-    private State state = State.ARRIVING;
+    private State state = State.HANDSHAKING;
     private boolean inBackend;
     private boolean responseInspected;
 
     /** Whether the {@code inspect-delay} of the current rules is running. */
-    private boolean delayRuns;
+    private boolean delayRunning;
 
-    private boolean delayOver;
+    private boolean delayExpired;
     private final Consumer<HttpUpgrade> http;
 
-    /** Creates the session of an accepted connection. @param entrance the entry point at which the connection holds a slot @param http takes over the connection if a rule or the backend requires HTTP mode */
-    public TcpSession(Entrance entrance, Consumer<HttpUpgrade> http) {
+    /** Creates the session of an accepted connection. @param entryPoint the entry point at which the connection holds a slot @param http takes over the connection if a rule or the backend requires HTTP mode */
+    public TcpSession(EntryPoint entryPoint, Consumer<HttpUpgrade> http) {
         this.http = http;
-        this.entrance = entrance;
-        this.session = entrance.session();
+        this.entryPoint = entryPoint;
+        this.session = entryPoint.session();
         this.loop = session.loop();
         this.client = new TcpEnd(loop);
-        this.stream = entrance.newStream();
-        this.dispatch = new Dispatch(loop, stream, session.newWish(), session.services(), this);
+        this.stream = entryPoint.newStream();
+        this.dispatch = new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.ruleWait = new RuleWait(session, stream, this::inspect);
     }
 
@@ -113,7 +113,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         return new Deadline() {
             @Override
             protected void expired(long nowMs) {
-                timeIsOver(ofClient);
+                onTimeout(ofClient);
             }
         };
     }
@@ -124,7 +124,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     public void handlerAdded(ChannelHandlerContext ctx) {
         client.attach(ctx);
         LiveSessions.of(session).add(this);
-        if (Arrival.begin(ctx, entrance, stream)) {
+        if (ConnectionSetup.start(ctx, entryPoint, stream)) {
             loop.armIn(clientDeadline, frontendTimeouts().clientMs());
         } else {
             end();
@@ -133,16 +133,16 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        if (state != State.ARRIVING) {
+        if (state != State.HANDSHAKING) {
             return;
         }
-        if (!Arrival.complete(ctx, stream)) {
+        if (!ConnectionSetup.complete(ctx, stream)) {
             end();
             return;
         }
         state = State.INSPECTING;
-        stream.beginTask(loop.runQueue(), ctx.channel());
-        stream.figures().requestNumber(stream.world().nextRequestNumber());
+        stream.startTask(loop.runQueue(), ctx.channel());
+        stream.metrics().requestNumber(stream.environment().nextRequestNumber());
         loop.disarm(clientDeadline);
         inspect();
     }
@@ -150,7 +150,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        if (state == State.OVER) {
+        if (state == State.ENDED) {
             bytes.release();
             return;
         }
@@ -180,37 +180,37 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             stream.client().error(error.code(), error.text());
         } else if (event instanceof ChannelInputShutdownEvent) {
             client.endInput();
-            handshakeFailed(ctx, Arrival.Ending.CLOSED);
+            handshakeFailed(ctx, ConnectionSetup.Failure.CLOSED);
             clientEnded();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        handshakeFailed(ctx, Arrival.Ending.CLOSED);
+        handshakeFailed(ctx, ConnectionSetup.Failure.CLOSED);
         clientBroken();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        Faults.report(cause);
-        handshakeFailed(ctx, Arrival.Ending.BROKEN);
+        PipelineErrors.report(cause);
+        handshakeFailed(ctx, ConnectionSetup.Failure.BROKEN);
         clientBroken();
     }
 
     /** Reports a connection that ends during its handshakes. */
-    private void handshakeFailed(ChannelHandlerContext ctx, Arrival.Ending ending) {
-        if (state == State.ARRIVING) {
-            Arrival.failed(ctx, entrance, stream, ending);
+    private void handshakeFailed(ChannelHandlerContext ctx, ConnectionSetup.Failure failure) {
+        if (state == State.HANDSHAKING) {
+            ConnectionSetup.failed(ctx, entryPoint, stream, failure);
         }
     }
 
     private void clientEnded() {
         switch (state) {
-            case ARRIVING -> end();
+            case HANDSHAKING -> end();
             case INSPECTING -> inspect();
             case DISPATCHING -> {
-                if (waitsInVain() || stream.backendConfig().http().abortOnClose()) {
+                if (clientLeftWithoutData() || stream.backendConfig().http().abortOnClose()) {
                     clientBroken();
                 }
             }
@@ -218,12 +218,12 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 clientRead();
                 flush();
             }
-            case OVER -> {}
+            case ENDED -> {}
         }
     }
 
     /** Returns whether the client closed without sending anything while no connection attempt is in progress. */
-    private boolean waitsInVain() {
+    private boolean clientLeftWithoutData() {
         return client.inputEnded()
                 && client.bufferedBytes() == 0
                 && (dispatch.state() == Dispatch.State.QUEUED
@@ -232,9 +232,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
 
     private void clientBroken() {
         switch (state) {
-            case ARRIVING, OVER -> end();
+            case HANDSHAKING, ENDED -> end();
             case INSPECTING -> fail(ErrorKind.REQUEST_ABORTED);
-            case DISPATCHING -> fail(dispatch.abortedHere());
+            case DISPATCHING -> fail(dispatch.clientAbortError());
             case RELAYING -> fail(ErrorKind.CLIENT_ABORTED);
         }
     }
@@ -248,29 +248,29 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
         boolean full = client.bufferedBytes() >= session.bufferBytes();
         boolean noMore = client.inputEnded() || full;
-        stream.requestPayload(inspected.show(client.input(), noMore));
+        stream.requestPayload(inspected.wrap(client.input(), noMore));
         inspected.parseRequest(stream, session.headLimits());
-        if (!inBackend && (!passes(stream.frontendConfig()) || !enterBackend())) {
+        if (!inBackend && (!runContentRules(stream.frontendConfig()) || !enterBackend())) {
             return;
         }
         BackendRuntime backend = Check.present(stream.backendRuntime(), "backend");
         boolean ownRules = backend.config().id() != stream.frontendConfig().id();
-        if (ownRules && !passes(backend.config())) {
+        if (ownRules && !runContentRules(backend.config())) {
             return;
         }
         state = State.DISPATCHING;
         RequestPhases.beforeTcpServer(backend, stream);
         loop.disarm(clientDeadline);
-        dispatch.begin(backend);
-        if (waitsInVain()) {
+        dispatch.start(backend);
+        if (clientLeftWithoutData()) {
             clientBroken();
         }
     }
 
     /** Runs a proxy's content rules. Returns false if the session must wait or has ended. */
-    private boolean passes(Proxy proxy) {
+    private boolean runContentRules(Proxy proxy) {
         long delayMs = proxy.rules().inspectDelayMs();
-        stream.inputFinal(inspected.complete() || delayOver || delayMs == 0);
+        stream.inputFinal(inspected.complete() || delayExpired || delayMs == 0);
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
         return switch (verdict) {
             case ACCEPT, EXPECT_PROXY, EXPECT_NETSCALER, FAILED -> {
@@ -282,11 +282,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 yield false;
             }
             case PAUSE -> {
-                ruleWait.begin();
+                ruleWait.start();
                 yield false;
             }
             case MORE_INPUT -> {
-                beginDelay(delayMs);
+                startDelay(delayMs);
                 loop.armIn(clientDeadline, frontendTimeouts().clientMs());
                 yield false;
             }
@@ -296,42 +296,42 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 yield false;
             }
             case REJECT, CLOSE -> {
-                turnAway();
+                rejectClient();
                 yield false;
             }
         };
     }
 
     /** Starts the request or response {@code inspect-delay}, using the server's deadline. */
-    private void beginDelay(long delayMs) {
-        if (!delayRuns) {
-            delayRuns = true;
+    private void startDelay(long delayMs) {
+        if (!delayRunning) {
+            delayRunning = true;
             loop.armIn(serverDeadline, delayMs);
         }
     }
 
     private void endDelay() {
-        delayRuns = false;
-        delayOver = false;
+        delayRunning = false;
+        delayExpired = false;
         loop.disarm(serverDeadline);
     }
 
-    private void upgrade(TcpVerdict how, @Nullable BackendRuntime backend) {
-        Bind.Protocol protocol = entrance.listener().bind().protocol();
+    private void upgrade(TcpVerdict verdict, @Nullable BackendRuntime backend) {
+        Bind.Protocol protocol = entryPoint.listener().bind().protocol();
         if (protocol == Bind.Protocol.NONE) {
             fail(ErrorKind.BAD_REQUEST);
             return;
         }
-        if (how != TcpVerdict.SWITCH_TO_HTTP) {
+        if (verdict != TcpVerdict.SWITCH_TO_HTTP) {
             protocol =
-                    how == TcpVerdict.SWITCH_TO_HTTP1 ? Bind.Protocol.HTTP_1 : Bind.Protocol.HTTP_2;
+                    verdict == TcpVerdict.SWITCH_TO_HTTP1 ? Bind.Protocol.HTTP_1 : Bind.Protocol.HTTP_2;
         }
         retire();
         stream.upgradeToHttp();
         http.accept(
                 new HttpUpgrade(
                         client.context(),
-                        entrance,
+                        entryPoint,
                         stream,
                         client.handOver(),
                         client.inputEnded(),
@@ -390,15 +390,15 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     }
 
     @Override
-    public void fillKey(BackendRuntime backend, Wish wish) {
-        BalancingKey.fill(backend.part().balance(), stream, wish);
+    public void fillKey(BackendRuntime backend, ServerRequest serverRequest) {
+        BalancingKey.fill(backend.part().balance(), stream, serverRequest);
     }
 
     void serverFailed(Throwable cause) {
         dropServer();
-        FailedHandshake.note(cause, stream);
+        FailedHandshake.record(cause, stream);
         dispatch.connectFailed(ErrorKind.CONNECT_FAILED);
-        if (waitsInVain()) {
+        if (clientLeftWithoutData()) {
             clientBroken();
         }
     }
@@ -414,19 +414,19 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         Addresses.ipOf(channel.remoteAddress()),
                         Addresses.portOf(channel.remoteAddress()),
                         0);
-        stream.serverSide().tcp(() -> KernelFigures.of(channel));
+        stream.serverSide().tcp(() -> TcpMetrics.of(channel));
         stream.serverSide().tls(TlsSessionFacts.of(channel));
         stream.serverConnected(true);
         loop.runQueue().assign(channel, RunQueue.Kind.SERVER_IO, stream.task());
         state = State.RELAYING;
-        session.services().begun(stream);
+        session.services().responseStarted(stream);
         if (stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
             // Store now: the client's next connection may arrive before this server has sent
             // anything.
             StickRules.onResponse(Check.present(stream.backendRuntime(), "backend"), stream);
         }
         SplicedDirection.requests(stream, client::isFlowing, this::requestSpliced)
-                .start(entrance, client.channel(), server.output());
+                .start(entryPoint, client.channel(), server.output());
 
         clientRead();
         if (!stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
@@ -447,17 +447,17 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             case INSPECTING -> inspect();
             case RELAYING -> {
                 if (server().isWritable()) {
-                    stream.figures().addFromClient(server().take(client));
+                    stream.metrics().addFromClient(server().forwardFrom(client));
                     client.resumeReading();
                 } else {
                     client.pauseReading();
                 }
                 progress();
             }
-            case ARRIVING, DISPATCHING, OVER -> {}
+            case HANDSHAKING, DISPATCHING, ENDED -> {}
         }
         if (state != State.RELAYING
-                && state != State.OVER
+                && state != State.ENDED
                 && client.bufferedBytes() >= session.bufferBytes()) {
             client.pauseReading();
         }
@@ -472,7 +472,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             return;
         }
         if (client.isWritable()) {
-            stream.figures().addToClient(client.take(server()));
+            stream.metrics().addToClient(client.forwardFrom(server()));
             server().resumeReading();
         } else {
             server().pauseReading();
@@ -490,9 +490,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
         if (!proxy.rules().tcpResponseContent().isEmpty()) {
             boolean full = server.bufferedBytes() >= session.bufferBytes();
-            stream.responsePayload(inspected.show(server.input(), server.inputEnded() || full));
+            stream.responsePayload(inspected.wrap(server.input(), server.inputEnded() || full));
             long delayMs = proxy.rules().responseInspectDelayMs();
-            stream.inputFinal(inspected.complete() || delayOver || delayMs == 0);
+            stream.inputFinal(inspected.complete() || delayExpired || delayMs == 0);
             switch (TcpRules.responseContent(proxy, stream)) {
                 case ACCEPT,
                         EXPECT_PROXY,
@@ -504,7 +504,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         SWITCH_TO_HTTP2 ->
                         endDelay();
                 case MORE_INPUT -> {
-                    beginDelay(delayMs);
+                    startDelay(delayMs);
                     return false;
                 }
                 case SILENT_DROP -> {
@@ -513,12 +513,12 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                     return false;
                 }
                 case CLOSE -> {
-                    stream.figures().addToClient(client.take(server));
+                    stream.metrics().addToClient(client.forwardFrom(server));
                     finish();
                     return false;
                 }
                 case REJECT -> {
-                    stream.figures().addToClient(server.bufferedBytes());
+                    stream.metrics().addToClient(server.bufferedBytes());
                     finish();
                     return false;
                 }
@@ -535,7 +535,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private void endResponseInspection() {
         responseInspected = true;
         SplicedDirection.responses(stream, server()::isFlowing, this::serverRead)
-                .start(entrance, server().channel(), client.output());
+                .start(entryPoint, server().channel(), client.output());
     }
 
     private void requestSpliced() {
@@ -557,7 +557,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             finish();
             return;
         }
-        accounts.progress(stream);
+        byteAccounting.progress(stream);
         armTimers();
     }
 
@@ -577,7 +577,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         if (activity.renewsClient(stream, open && client.isFlowing())) {
             loop.armIn(clientDeadline, clientMs);
         }
-        if (!delayRuns && activity.renewsServer(stream, open && server().isFlowing())) {
+        if (!delayRunning && activity.renewsServer(stream, open && server().isFlowing())) {
             loop.armIn(serverDeadline, serverMs);
         }
     }
@@ -603,53 +603,53 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         // A TCP session is never idle: it lasts until both ends close, or until the hard stop.
     }
 
-    private boolean isShown() {
-        return state != State.ARRIVING && state != State.OVER;
+    private boolean isActiveSession() {
+        return state != State.HANDSHAKING && state != State.ENDED;
     }
 
     @Override
-    public Entrance entrance() {
-        return entrance;
+    public EntryPoint entryPoint() {
+        return entryPoint;
     }
 
     @Override
     public long number() {
-        return isShown() ? stream.figures().requestCounter() : -1;
+        return isActiveSession() ? stream.metrics().requestCounter() : -1;
     }
 
     @Override
     public @Nullable SessionView view() {
-        return isShown()
+        return isActiveSession()
                 ? SessionView.of(
                         stream,
                         dispatch,
                         client.view(
-                                stream.figures().bytesFromClient(), loop.leftMs(clientDeadline)),
+                                stream.metrics().bytesFromClient(), loop.remainingMs(clientDeadline)),
                         serverEnd == null
                                 ? SessionView.Side.NONE
                                 : serverEnd
                                         .end()
                                         .view(
-                                                stream.figures().bytesToClient(),
-                                                loop.leftMs(serverDeadline)))
+                                                stream.metrics().bytesToClient(),
+                                                loop.remainingMs(serverDeadline)))
                 : null;
     }
 
     @Override
-    public void cut() {
+    public void terminate() {
         shutDown(ErrorKind.KILLED);
     }
 
     @Override
     public void shutDownIfOn(ServerRuntime server, ErrorKind reason) {
-        if (state != State.OVER && server.continues(stream.serverRuntime())) {
+        if (state != State.ENDED && server.continues(stream.serverRuntime())) {
             fail(reason);
         }
     }
 
     @Override
     public void shutDown(ErrorKind reason) {
-        if (state != State.OVER) {
+        if (state != State.ENDED) {
             fail(reason);
         }
     }
@@ -658,41 +658,41 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         return stream.frontendConfig().timeouts();
     }
 
-    private void timeIsOver(boolean ofClient) {
+    private void onTimeout(boolean ofClient) {
         switch (state) {
-            case ARRIVING -> {
-                handshakeFailed(client.context(), Arrival.Ending.TIMEOUT);
+            case HANDSHAKING -> {
+                handshakeFailed(client.context(), ConnectionSetup.Failure.TIMEOUT);
                 end();
             }
             case INSPECTING -> {
                 // If both deadlines are due, let the rules decide.
-                if (ofClient && loop.leftMs(serverDeadline) != 0) {
+                if (ofClient && loop.remainingMs(serverDeadline) != 0) {
                     fail(ErrorKind.REQUEST_TIMEOUT);
                     return;
                 }
-                delayOver = true;
+                delayExpired = true;
                 inspect();
             }
             case RELAYING -> {
-                if (!ofClient && delayRuns) {
-                    delayOver = true;
+                if (!ofClient && delayRunning) {
+                    delayExpired = true;
                     serverRead();
                     flush();
                 } else {
                     // If both deadlines are due, as with "timeout tunnel", attribute it to the
                     // client.
-                    boolean clientDue = ofClient || loop.leftMs(clientDeadline) == 0;
+                    boolean clientDue = ofClient || loop.remainingMs(clientDeadline) == 0;
                     fail(clientDue ? ErrorKind.CLIENT_TIMEOUT : ErrorKind.SERVER_TIMEOUT);
                 }
             }
-            case DISPATCHING, OVER -> {}
+            case DISPATCHING, ENDED -> {}
         }
     }
 
     private void fail(ErrorKind kind) {
         kind.record(stream);
         if (state == State.INSPECTING || state == State.DISPATCHING) {
-            turnAway();
+            rejectClient();
             return;
         }
         if (kind == ErrorKind.CLIENT_ABORTED || kind == ErrorKind.SERVER_ABORTED) {
@@ -703,7 +703,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     }
 
     /** Rejects the client with a FIN first, because closing with unread input would send a reset. */
-    private void turnAway() {
+    private void rejectClient() {
         client.finishSending();
         finish();
     }
@@ -717,12 +717,12 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
 
     /** Logs the session and closes both sides after pending writes. */
     private void finish() {
-        if (state == State.OVER) {
+        if (state == State.ENDED) {
             return;
         }
         stream.timers().ended(loop.nowNs());
-        stream.figures().addFromClient(client.bufferedBytes());
-        accounts.close(stream);
+        stream.metrics().addFromClient(client.bufferedBytes());
+        byteAccounting.close(stream);
         // After leaving the backend: as in HAProxy, the logged counts exclude this session.
         leaveBackend();
         session.services().log(stream);
@@ -739,25 +739,25 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     }
 
     private void end() {
-        if (state == State.OVER) {
+        if (state == State.ENDED) {
             return;
         }
         retire();
-        long patienceMs = Math.max(MIN_PATIENCE_MS, frontendTimeouts().clientMs());
+        long timeoutMs = Math.max(MIN_TIMEOUT_MS, frontendTimeouts().clientMs());
         TcpServerEnd end = serverEnd;
         serverEnd = null;
         if (end != null) {
             end.server().usedConnections().decrement();
-            end.abandonAfterFlush(patienceMs);
+            end.abandonAfterFlush(timeoutMs);
         }
-        client.closeAfterFlush(patienceMs);
+        client.closeAfterFlush(timeoutMs);
         stream.close();
-        entrance.left();
+        entryPoint.releaseSlot();
     }
 
     /** Releases everything except the connections. */
     private void retire() {
-        state = State.OVER;
+        state = State.ENDED;
         LiveSessions.of(session).remove(this);
         loop.forget(clientDeadline);
         loop.forget(serverDeadline);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfiguredUsers implements UserLists {
 
     private final Map<String, UserList> lists;
-    private final Passwords passwords = new Passwords();
+    private final PasswordVerifier passwords = new PasswordVerifier();
 
     public ConfiguredUsers(Map<String, UserList> lists) {
         this.lists = Map.copyOf(lists);

@@ -14,17 +14,17 @@ public final class StatsAccounts {
     private StatsAccounts() {}
 
     /** Returns whether the value of the Authorization field grants access. A page without accounts is always accessible. */
-    public static boolean open(StatsPage page, String authorization) {
+    public static boolean isAuthorized(StatsPage page, String authorization) {
         if (page.users().isEmpty()) {
             return true;
         }
-        byte[] given = decode(authorization);
-        boolean opens = false;
+        byte[] credentials = decode(authorization);
+        boolean authorized = false;
         for (StatsPage.Credentials each : page.users()) {
-            String wanted = each.user() + ":" + each.password();
-            opens |= MessageDigest.isEqual(given, wanted.getBytes(ISO_8859_1));
+            String expected = each.user() + ":" + each.password();
+            authorized |= MessageDigest.isEqual(credentials, expected.getBytes(ISO_8859_1));
         }
-        return opens;
+        return authorized;
     }
 
     private static byte[] decode(String authorization) {

@@ -16,7 +16,7 @@ public final class BodyRecorder {
     /** Creates a recorder. @param lengthBytes the content length, or -1 for chunked encoding */
     BodyRecorder(long lengthBytes) {
         // The forwarding code already applies the configured strictness.
-        reader.begin(
+        reader.start(
                 lengthBytes < 0 ? BodyKind.CHUNKED : BodyKind.LENGTH,
                 lengthBytes,
                 Compliance.RELAXED);

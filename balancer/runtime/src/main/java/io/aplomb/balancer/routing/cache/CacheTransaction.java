@@ -81,7 +81,7 @@ public final class CacheTransaction {
                         shared
                                 && method == HttpMethod.GET
                                 && !control.has("no-store")
-                                && isKeyedWhole(request));
+                                && isCoveredByKey(request));
         keysByCache.put(name, keys);
         lastKeys = keys;
         if (!shared
@@ -113,7 +113,7 @@ public final class CacheTransaction {
             case GET -> {
                 if (keys.storable() && isStorable(response, cache.section())) {
                     Variant.of(response, keys.selecting())
-                            .ifPresent(variant -> begin(cache, keys, variant, response));
+                            .ifPresent(variant -> startStoring(cache, keys, variant, response));
                 }
             }
             case HEAD, OPTIONS, TRACE -> {}
@@ -132,7 +132,7 @@ public final class CacheTransaction {
     }
 
     /** Writes the head of the cached response and returns its body, or null if the head does not fit. Requires a hit. */
-    public @Nullable StoredBody answer(HttpHead head) {
+    public @Nullable StoredBody serve(HttpHead head) {
         Hit found = Check.present(hit, "hit");
         Metadata metadata = found.entry().metadata();
         // This loop's clock may lag slightly behind that of the loop which stored the entry.
@@ -173,7 +173,7 @@ public final class CacheTransaction {
     }
 
     /** Returns whether the key covers the whole request. It omits the body and the fields that Connection marks for removal; a response that depends on them must not reach other clients. */
-    private static boolean isKeyedWhole(HttpHead request) {
+    private static boolean isCoveredByKey(HttpHead request) {
         return Framing.ofRequest(request) == BodyKind.NONE && !request.hasOtherConnectionOption();
     }
 
@@ -185,7 +185,7 @@ public final class CacheTransaction {
                 && new CacheControl(response).allowsSharing();
     }
 
-    private void begin(Caches.Cache cache, Keys keys, Variant variant, HttpHead response) {
+    private void startStoring(Caches.Cache cache, Keys keys, Variant variant, HttpHead response) {
         int maxAgeSeconds = cache.section().maxAgeSeconds();
         Freshness freshness = Freshness.of(response, epochSecond(), maxAgeSeconds);
         long keptSeconds = Math.min(freshness.remainingSeconds(), maxAgeSeconds);
@@ -204,7 +204,7 @@ public final class CacheTransaction {
                         nowNs + TimeUnit.SECONDS.toNanos(keptSeconds));
         ObjectStore.Entry entry =
                 cache.store()
-                        .begin(
+                        .create(
                                 metadata,
                                 keys.selecting(),
                                 Math.max(0, response.contentLength()),

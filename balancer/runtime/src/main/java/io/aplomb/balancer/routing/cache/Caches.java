@@ -25,13 +25,13 @@ public final class Caches {
     public Caches(List<CacheSection> sections) {
         this.sections = sections;
         long wantedBytes = sections.stream().mapToLong(CacheSection::totalBytes).sum();
-        long roomBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
-        double share = wantedBytes > roomBytes ? (double) roomBytes / wantedBytes : 1;
+        long limitBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
+        double share = wantedBytes > limitBytes ? (double) limitBytes / wantedBytes : 1;
         if (share < 1) {
             LOG.warn(
                     "the caches are limited to {} MB instead of {} MB; for the full size,"
  + " add -Xmx{}m to APLOMB_JAVA_OPTS",
-                    roomBytes >> 20,
+                    limitBytes >> 20,
                     wantedBytes >> 20,
                     (wantedBytes >> 20) * (HEAP_DIVISOR + 1));
         }

@@ -51,7 +51,7 @@ final class ObjectStore {
     }
 
     /** Starts storing a response, replacing those that match its request. @param bodyBytes the announced body length, or 0 if unknown @return the entry, which the caller must fill and release; null if there is no space or the variant already exists */
-    synchronized @Nullable Entry begin(
+    synchronized @Nullable Entry create(
             Metadata metadata, SelectingFields request, long bodyBytes, long nowNs) {
         for (Entry other : variants(metadata.key())) {
             Variant variant = other.metadata.variant();
@@ -97,25 +97,25 @@ final class ObjectStore {
             return;
         }
         String key = entry.metadata.key();
-        List<Entry> rest = variants(key).stream().filter(other -> other != entry).toList();
-        if (rest.isEmpty()) {
+        List<Entry> remaining = variants(key).stream().filter(other -> other != entry).toList();
+        if (remaining.isEmpty()) {
             index.remove(key);
         } else {
-            index.put(key, rest);
+            index.put(key, remaining);
         }
         entry.dropReference();
     }
 
     private synchronized boolean reserve(long blocks) {
-        int chances = MAX_SECOND_CHANCES;
+        int secondChances = MAX_SECOND_CHANCES;
         while (freeBlocks.get() < blocks) {
             if (queue.isEmpty()) {
                 return false;
             }
             Entry oldest = queue.getFirst();
             boolean held = oldest.holders() > 0;
-            if ((held || oldest.used) && chances > 0) {
-                chances--;
+            if ((held || oldest.used) && secondChances > 0) {
+                secondChances--;
                 oldest.used = false;
                 queue.addLast(oldest);
             } else if (held) {

@@ -23,9 +23,9 @@ final class CompressibleResponse {
     /** Returns whether the response meets the manual's conditions. @param body the framing of the response body @param types content type prefixes, or empty for all types */
     static boolean test(HttpHead head, BodyKind body, List<String> types) {
         int status = head.status();
-        boolean measured =
+        boolean delimited =
                 body == BodyKind.CHUNKED || (body == BodyKind.LENGTH && head.contentLength() > 0);
-        return measured
+        return delimited
                 && head.minorVersion() > 0
                 && status >= 200
                 && status <= 203
@@ -43,8 +43,8 @@ final class CompressibleResponse {
                 && (types.isEmpty() || types.stream().anyMatch(wanted -> startsWith(type, wanted)));
     }
 
-    private static boolean startsWith(String text, String beginning) {
-        return text.regionMatches(true, 0, beginning, 0, beginning.length());
+    private static boolean startsWith(String text, String prefix) {
+        return text.regionMatches(true, 0, prefix, 0, prefix.length());
     }
 
     /** Checks that the ETag is absent or can be made weak; otherwise it would claim byte-identical content. */

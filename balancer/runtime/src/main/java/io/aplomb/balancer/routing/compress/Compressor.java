@@ -19,7 +19,7 @@ sealed interface Compressor {
     record Standard(Deflater deflater) implements Compressor {
 
         /** Larger than a flush marker, which would otherwise be emitted twice. */
-        private static final int LEAST_ROOM_BYTES = 64;
+        private static final int MIN_OUTPUT_BYTES = 64;
 
         @Override
         public void write(ByteBuffer data, ByteBuf out) {
@@ -47,11 +47,11 @@ sealed interface Compressor {
 
         /** Returns whether the output buffer was filled, in which case more output may be pending. */
         private boolean deflate(ByteBuf out, int flush) {
-            out.ensureWritable(LEAST_ROOM_BYTES);
-            ByteBuffer room = out.nioBuffer(out.writerIndex(), out.writableBytes());
-            int written = deflater.deflate(room, flush);
+            out.ensureWritable(MIN_OUTPUT_BYTES);
+            ByteBuffer output = out.nioBuffer(out.writerIndex(), out.writableBytes());
+            int written = deflater.deflate(output, flush);
             out.writerIndex(out.writerIndex() + written);
-            return !room.hasRemaining();
+            return !output.hasRemaining();
         }
     }
 

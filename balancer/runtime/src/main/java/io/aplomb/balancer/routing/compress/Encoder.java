@@ -20,8 +20,8 @@ final class Encoder {
     private final Algorithm algorithm;
     private final Compressor compressor;
     private final @Nullable Checksum checksum;
-    private boolean begun;
-    private long taken;
+    private boolean headerWritten;
+    private long inputBytes;
 
     /** Creates an encoder. @param compressor a fresh raw deflate compressor, which the caller continues to own */
     Encoder(Algorithm algorithm, Compressor compressor) {
@@ -36,19 +36,19 @@ final class Encoder {
     }
 
     /** Encodes {@code count} body bytes from {@code in}. */
-    void take(ByteBuf in, int count, ByteBuf out) {
+    void encode(ByteBuf in, int count, ByteBuf out) {
         if (algorithm == Algorithm.IDENTITY) {
             out.writeBytes(in, count);
             return;
         }
-        begin(out);
+        writeHeaderOnce(out);
         ByteBuffer piece = in.nioBuffer(in.readerIndex(), count);
         if (checksum != null) {
             checksum.update(piece.duplicate());
         }
         compressor.write(piece, out);
         in.skipBytes(count);
-        taken += count;
+        inputBytes += count;
     }
 
     /** Outputs all pending data so that the client can decode it now. */
@@ -63,20 +63,20 @@ final class Encoder {
         if (algorithm == Algorithm.IDENTITY) {
             return;
         }
-        begin(out);
+        writeHeaderOnce(out);
         compressor.finish(out);
         if (checksum instanceof CRC32) {
-            out.writeIntLE((int) checksum.getValue()).writeIntLE((int) taken);
+            out.writeIntLE((int) checksum.getValue()).writeIntLE((int) inputBytes);
         } else if (checksum != null) {
             out.writeInt((int) checksum.getValue());
         }
     }
 
-    private void begin(ByteBuf out) {
-        if (begun) {
+    private void writeHeaderOnce(ByteBuf out) {
+        if (headerWritten) {
             return;
         }
-        begun = true;
+        headerWritten = true;
         switch (algorithm) {
             case GZIP -> out.writeBytes(GZIP_HEADER);
             case DEFLATE -> out.writeShort(ZLIB_HEADER);

@@ -33,7 +33,7 @@ public final class PageCompression {
             if (!compression.begin(head)) {
                 return page;
             }
-            compression.take(
+            compression.compress(
                     Unpooled.wrappedBuffer(page.bytes(), page.bytes().length - length, length),
                     length);
             ByteBuf out = Unpooled.buffer();

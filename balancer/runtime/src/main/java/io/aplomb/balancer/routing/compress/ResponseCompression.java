@@ -23,14 +23,14 @@ public final class ResponseCompression {
     /** Space reserved in front of a chunk for its size line, which is known last. */
     private static final int SIZE_BYTES = 10;
 
-    private static final int LEAST_CHUNK_BYTES = 256;
+    private static final int MIN_CHUNK_BYTES = 256;
     private static final int CRLF = 0x0d0a;
 
     private final SessionContext session;
     private final Stream stream;
     private final Algorithm algorithm;
-    private final Compressors compressors;
-    private boolean decided;
+    private final CompressorPool compressors;
+    private boolean admitted;
     private @Nullable Compressor compressor;
     private @Nullable Encoder encoder;
     private @Nullable ByteBuf chunk;
@@ -39,7 +39,7 @@ public final class ResponseCompression {
         this.session = session;
         this.stream = stream;
         this.algorithm = algorithm;
-        this.compressors = session.local(Compressors.class, Compressors::new);
+        this.compressors = session.local(CompressorPool.class, CompressorPool::new);
     }
 
     /** Negotiates the algorithm with the client. With {@code compression offload}, also removes Accept-Encoding from the request. @return null if the response will not be compressed */
@@ -50,7 +50,7 @@ public final class ResponseCompression {
         if (front == null && back == null) {
             return null;
         }
-        stream.figures().compression("");
+        stream.metrics().compression("");
         if (AcceptedCoding.isFromBrokenBrowser(request)) {
             return null;
         }
@@ -63,8 +63,8 @@ public final class ResponseCompression {
         } else if (allowed.contains(Algorithm.IDENTITY)) {
             accepted = Algorithm.IDENTITY;
         }
-        boolean fit = request.minorVersion() > 0 && request.methodToken() != HttpMethod.HEAD;
-        return accepted == null || !fit ? null : new ResponseCompression(session, stream, accepted);
+        boolean eligible = request.minorVersion() > 0 && request.methodToken() != HttpMethod.HEAD;
+        return accepted == null || !eligible ? null : new ResponseCompression(session, stream, accepted);
     }
 
     private static boolean isOffload(@Nullable Compression compression) {
@@ -87,10 +87,10 @@ public final class ResponseCompression {
                         stream.backendConfig().http().compression(),
                         stream.frontendConfig().http().compression(),
                         Compression::types);
-        decided =
+        admitted =
                 CompressibleResponse.test(response, body, types)
                         && compressors.admit(limits(), session.proxies());
-        stream.figures().compression(decided ? algorithm.keyword() : "");
+        stream.metrics().compression(admitted ? algorithm.keyword() : "");
     }
 
     private Compression.Limits limits() {
@@ -99,7 +99,7 @@ public final class ResponseCompression {
 
     /** Rewrites the response head for the client. @return whether the body must be passed to this object */
     public boolean begin(HttpHead response) {
-        if (!decided || !CompressibleResponse.rewrite(response, algorithm)) {
+        if (!admitted || !CompressibleResponse.rewrite(response, algorithm)) {
             return false;
         }
         Compressor borrowed = compressors.borrow(limits());
@@ -109,13 +109,13 @@ public final class ResponseCompression {
     }
 
     /** Compresses {@code count} body bytes, which must not include framing. */
-    public void take(ByteBuf in, int count) {
+    public void compress(ByteBuf in, int count) {
         stream.count(
                 algorithm == Algorithm.IDENTITY
                         ? Counter.COMPRESSOR_BYPASSED
                         : Counter.COMPRESSOR_IN,
                 count);
-        encoder().take(in, count, chunk(count));
+        encoder().encode(in, count, chunk(count));
     }
 
     /** Returns the pending output as a chunk, or null if there has been no input since the last flush. */
@@ -148,7 +148,7 @@ public final class ResponseCompression {
     private ByteBuf chunk(int expected) {
         ByteBuf present = chunk;
         if (present == null) {
-            int bytes = SIZE_BYTES + Math.max(LEAST_CHUNK_BYTES, expected / 2);
+            int bytes = SIZE_BYTES + Math.max(MIN_CHUNK_BYTES, expected / 2);
             present = session.loop().allocator().ioBuffer(bytes);
             present.writeZero(SIZE_BYTES);
             chunk = present;
@@ -179,12 +179,12 @@ public final class ResponseCompression {
             chunk = null;
         }
         if (compressor != null) {
-            compressors.giveBack(compressor, limits());
+            compressors.release(compressor, limits());
             compressor = null;
         }
         encoder = null;
-        if (decided) {
-            decided = false;
+        if (admitted) {
+            admitted = false;
             session.proxies().compressions().decrement();
         }
     }

@@ -20,7 +20,7 @@ final class EntryCodec {
 
     private EntryCodec() {}
 
-    static void write(ByteBuf out, EntryState entry, TableShape table, ServerNames names) {
+    static void write(ByteBuf out, EntryState entry, TableShape table, ServerNameDictionary names) {
         writeKey(out, entry.key());
         for (Column column : table.columns()) {
             writeValue(out, entry.data().get(column.type()), names);
@@ -32,13 +32,13 @@ final class EntryCodec {
             case Value.TextValue(String text) -> MessageWriter.text(out, text);
             case Value.IntValue(long number) -> out.writeInt((int) number);
             case Value.IpValue(IpAddress address) -> out.writeBytes(address.toBytes());
-            case Value.BinaryValue(byte[] octets) -> out.writeBytes(octets);
+            case Value.BinaryValue(byte[] bytes) -> out.writeBytes(bytes);
             case Value.BoolValue _, Value.MethodValue _ ->
                     throw new IllegalArgumentException("not a table key: " + key);
         }
     }
 
-    private static void writeValue(ByteBuf out, @Nullable StoredValue value, ServerNames names) {
+    private static void writeValue(ByteBuf out, @Nullable StoredValue value, ServerNameDictionary names) {
         switch (value) {
             case null -> throw new IllegalArgumentException("entry lacks a stored data type");
             case StoredValue.Name(String name) -> names.write(out, name);
@@ -54,36 +54,36 @@ final class EntryCodec {
         }
     }
 
-    /** Decodes an entry from a peer. @param own the local table, which has the same key type @param theirs the peer's table, which determines the data columns */
+    /** Decodes an entry from a peer. @param local the local table, which has the same key type @param remote the peer's table, which determines the data columns */
     static EntryState read(
-            PeerMessage.Update update, TableShape own, TableShape theirs, ServerNames names)
-            throws PeerFault {
+            PeerMessage.Update update, TableShape local, TableShape remote, ServerNameDictionary names)
+            throws PeerProtocolException {
         ByteBuf in = update.entry();
-        Value key = readKey(in, own);
+        Value key = readKey(in, local);
         Map<TableDataType, StoredValue> data = new EnumMap<>(TableDataType.class);
-        for (Column column : theirs.columns()) {
+        for (Column column : remote.columns()) {
             data.put(column.type(), readValue(in, column, names));
         }
-        return new EntryState(0, key, update.expiresInMs().orElse(own.expireMs()), data);
+        return new EntryState(0, key, update.expiresInMs().orElse(local.expireMs()), data);
     }
 
-    private static Value readKey(ByteBuf in, TableShape table) throws PeerFault {
+    private static Value readKey(ByteBuf in, TableShape table) throws PeerProtocolException {
         if (table.hasTextKeys()) {
             return Value.of(MessageReader.text(in));
         }
         if (in.readableBytes() < table.keyLength()) {
-            throw PeerFault.malformed("message truncated inside a key");
+            throw PeerProtocolException.malformed("message truncated inside a key");
         }
         if (table.hasIntegerKeys()) {
             return Value.of(in.readInt() & INTEGER_BITS);
         }
-        byte[] octets = new byte[table.keyLength()];
-        in.readBytes(octets);
-        return table.hasAddressKeys() ? Value.of(IpAddress.ofBytes(octets)) : Value.of(octets);
+        byte[] bytes = new byte[table.keyLength()];
+        in.readBytes(bytes);
+        return table.hasAddressKeys() ? Value.of(IpAddress.ofBytes(bytes)) : Value.of(bytes);
     }
 
-    private static StoredValue readValue(ByteBuf in, Column column, ServerNames names)
-            throws PeerFault {
+    private static StoredValue readValue(ByteBuf in, Column column, ServerNameDictionary names)
+            throws PeerProtocolException {
         if (column.type() == TableDataType.SERVER_KEY) {
             return new StoredValue.Name(names.read(in));
         }

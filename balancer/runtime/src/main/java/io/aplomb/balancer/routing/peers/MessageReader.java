@@ -1,7 +1,7 @@
 package io.aplomb.balancer.routing.peers;
 
 import io.aplomb.balancer.expr.facts.TableDataType;
-import io.aplomb.balancer.routing.peers.PeerMessage.Complaint;
+import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.peers.PeerMessage.Control;
 import io.aplomb.balancer.routing.stick.Columns;
 import io.aplomb.balancer.routing.stick.Columns.Column;
@@ -22,14 +22,14 @@ final class MessageReader {
     /** Maximum number of elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
     private static final int MAX_ELEMENTS = 100;
 
-    private static final int HEAD = 2;
-    private static final int MAX_LENGTH_OCTETS = 5;
+    private static final int HEADER_BYTES = 2;
+    private static final int MAX_LENGTH_BYTES = 5;
 
     private MessageReader() {}
 
-    /** Decodes the next message. Returns null and leaves the buffer unchanged if it is incomplete. @throws PeerFault if the input violates the protocol */
-    static @Nullable PeerMessage next(ByteBuf in) throws PeerFault {
-        if (in.readableBytes() < HEAD) {
+    /** Decodes the next message. Returns null and leaves the buffer unchanged if it is incomplete. @throws PeerProtocolException if the input violates the protocol */
+    static @Nullable PeerMessage next(ByteBuf in) throws PeerProtocolException {
+        if (in.readableBytes() < HEADER_BYTES) {
             return null;
         }
         int start = in.readerIndex();
@@ -48,37 +48,37 @@ final class MessageReader {
                 : new PeerMessage.Unknown();
     }
 
-    private static PeerMessage plain(int messageClass, int type) throws PeerFault {
+    private static PeerMessage plain(int messageClass, int type) throws PeerProtocolException {
         if (messageClass == MessageWriter.CONTROL_CLASS && type < Control.values().length) {
             return Control.values()[type];
         }
-        if (messageClass == MessageWriter.ERROR_CLASS && type < Complaint.values().length) {
-            return Complaint.values()[type];
+        if (messageClass == MessageWriter.ERROR_CLASS && type < ErrorMessage.values().length) {
+            return ErrorMessage.values()[type];
         }
         if (messageClass == MessageWriter.RESERVED_CLASS) {
-            throw PeerFault.malformed("message of the reserved class");
+            throw PeerProtocolException.malformed("message of the reserved class");
         }
         return new PeerMessage.Unknown();
     }
 
-    private static @Nullable ByteBuf content(ByteBuf in) throws PeerFault {
+    private static @Nullable ByteBuf content(ByteBuf in) throws PeerProtocolException {
         int available = in.readableBytes();
         long length;
         try {
             length = Varint.read(in);
-        } catch (PeerFault ended) {
-            if (available < MAX_LENGTH_OCTETS) {
+        } catch (PeerProtocolException truncated) {
+            if (available < MAX_LENGTH_BYTES) {
                 return null;
             }
-            throw ended;
+            throw truncated;
         }
         if (length < 0 || length > MAX_CONTENT) {
-            throw PeerFault.tooLong(length);
+            throw PeerProtocolException.tooLong(length);
         }
         return in.readableBytes() < length ? null : in.readSlice((int) length);
     }
 
-    private static PeerMessage ofTable(int type, ByteBuf content) throws PeerFault {
+    private static PeerMessage ofTable(int type, ByteBuf content) throws PeerProtocolException {
         return switch (type) {
             case MessageWriter.UPDATE -> update(content, true, false);
             case MessageWriter.NEXT_UPDATE -> update(content, false, false);
@@ -95,7 +95,7 @@ final class MessageReader {
     }
 
     private static PeerMessage update(ByteBuf content, boolean numbered, boolean timed)
-            throws PeerFault {
+            throws PeerProtocolException {
         OptionalInt number = numbered ? OptionalInt.of(fixed(content)) : OptionalInt.empty();
         OptionalLong expiresInMs =
                 timed
@@ -104,14 +104,14 @@ final class MessageReader {
         return new PeerMessage.Update(number, expiresInMs, content);
     }
 
-    private static int fixed(ByteBuf content) throws PeerFault {
+    private static int fixed(ByteBuf content) throws PeerProtocolException {
         if (content.readableBytes() < Integer.BYTES) {
-            throw PeerFault.malformed("message truncated inside a number");
+            throw PeerProtocolException.malformed("message truncated inside a number");
         }
         return content.readInt();
     }
 
-    private static TableShape definition(ByteBuf content) throws PeerFault {
+    private static TableShape definition(ByteBuf content) throws PeerProtocolException {
         int id = Varint.readInt(content, Integer.MAX_VALUE);
         String name = text(content);
         int keyType = Varint.readInt(content, Integer.MAX_VALUE);
@@ -128,13 +128,13 @@ final class MessageReader {
         return new TableShape(id, name, keyType, keyLength, columns, expireMs);
     }
 
-    private static Column column(int number, ByteBuf content) throws PeerFault {
+    private static Column column(int number, ByteBuf content) throws PeerProtocolException {
         TableDataType type = Columns.ORDER.get(number);
         if (!type.isArray() && (!type.isRate() || !content.isReadable())) {
             return new Column(type, 1, 0);
         }
         if (Varint.read(content) != number) {
-            throw PeerFault.malformed("parameters do not belong to data type " + type.keyword());
+            throw PeerProtocolException.malformed("parameters do not belong to data type " + type.keyword());
         }
         int elements = type.isArray() ? Varint.readInt(content, MAX_ELEMENTS) : 1;
         long periodMs = type.isRate() ? Varint.read(content) : 0;
@@ -142,10 +142,10 @@ final class MessageReader {
     }
 
     /** Decodes a length-prefixed string. */
-    static String text(ByteBuf content) throws PeerFault {
+    static String text(ByteBuf content) throws PeerProtocolException {
         int length = Varint.readInt(content, MAX_CONTENT);
         if (content.readableBytes() < length) {
-            throw PeerFault.malformed("message truncated inside a string");
+            throw PeerProtocolException.malformed("message truncated inside a string");
         }
         return content.readString(length, StandardCharsets.ISO_8859_1);
     }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.routing.peers;
 
-import io.aplomb.balancer.routing.peers.PeerMessage.Complaint;
+import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.peers.PeerMessage.Control;
 import io.aplomb.balancer.routing.stick.Columns;
 import io.aplomb.balancer.routing.stick.Columns.Column;
@@ -33,7 +33,7 @@ final class MessageWriter {
         out.writeByte(CONTROL_CLASS).writeByte(message.ordinal());
     }
 
-    static void write(ByteBuf out, Complaint message) {
+    static void write(ByteBuf out, ErrorMessage message) {
         out.writeByte(ERROR_CLASS).writeByte(message.ordinal());
     }
 
@@ -77,8 +77,8 @@ final class MessageWriter {
     }
 
     static void text(ByteBuf out, String text) {
-        byte[] octets = text.getBytes(StandardCharsets.ISO_8859_1);
-        Varint.write(out, octets.length);
-        out.writeBytes(octets);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        Varint.write(out, bytes.length);
+        out.writeBytes(bytes);
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.routing.peers;
 
-import io.aplomb.balancer.routing.peers.Greeting.Status;
+import io.aplomb.balancer.routing.peers.HelloMessage.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -18,62 +18,62 @@ final class PeerConnection extends ByteToMessageDecoder {
     private static final int MAX_LINE = 512;
 
     /** Owner of the connection. Its methods are called on the connection's event loop. */
-    interface Host {
-        /** Handles an incoming hello message. Returns the response status, or null to close without one. Must call {@link PeerConnection#begin} before returning SUCCESS. */
-        @Nullable Status greeted(PeerConnection connection, Greeting greeting);
+    interface Owner {
+        /** Handles an incoming hello message. Returns the response status, or null to close without one. Must call {@link PeerConnection#startSession} before returning SUCCESS. */
+        @Nullable Status onHello(PeerConnection connection, HelloMessage hello);
 
-        /** Handles the response to the local hello message. Must call {@link PeerConnection#begin} on SUCCESS. */
-        void answered(PeerConnection connection, @Nullable Status status);
+        /** Handles the response to the local hello message. Must call {@link PeerConnection#startSession} on SUCCESS. */
+        void onStatus(PeerConnection connection, @Nullable Status status);
 
-        void heard(PeerConnection connection, PeerMessage message);
+        void onMessage(PeerConnection connection, PeerMessage message);
 
-        void faulty(PeerConnection connection, PeerFault fault);
+        void onProtocolError(PeerConnection connection, PeerProtocolException violation);
 
         /** Returns the monotonic time in milliseconds. */
         long nowMs();
 
-        void ended(PeerConnection connection);
+        void onClosed(PeerConnection connection);
     }
 
-    private final Host host;
-    private final @Nullable Greeting greeting;
+    private final Owner owner;
+    private final @Nullable HelloMessage hello;
     private final List<String> lines = new ArrayList<>();
     private @Nullable ChannelHandlerContext context;
     private @Nullable PeerSession session;
     private boolean closed;
 
-    /** Creates the handler. @param greeting the hello message to send, or null to wait for the peer's */
-    PeerConnection(Host host, @Nullable Greeting greeting) {
-        this.host = host;
-        this.greeting = greeting;
+    /** Creates the handler. @param hello the hello message to send, or null to wait for the peer's */
+    PeerConnection(Owner owner, @Nullable HelloMessage hello) {
+        this.owner = owner;
+        this.hello = hello;
     }
 
     /** Hands all further traffic to the session. */
-    void begin(PeerSession speaking) {
-        session = speaking;
+    void startSession(PeerSession active) {
+        session = active;
     }
 
     /** Reports that connecting failed. */
     void failed() {
-        host.ended(this);
+        owner.onClosed(this);
     }
 
     /** Returns whether the hello message has been sent but not answered. */
-    boolean awaitsAnswer() {
-        return greeting != null && session == null && context != null;
+    boolean awaitsStatus() {
+        return hello != null && session == null && context != null;
     }
 
     /** Sends the session's pending messages for as long as the channel is writable. */
-    void say() {
+    void send() {
         ChannelHandlerContext open = context;
-        PeerSession speaking = session;
-        if (open == null || speaking == null) {
+        PeerSession active = session;
+        if (open == null || active == null) {
             return;
         }
         boolean more = true;
         while (more && open.channel().isWritable()) {
             ByteBuf out = open.alloc().buffer();
-            more = speaking.say(out);
+            more = active.writePending(out);
             if (out.isReadable()) {
                 write(open, out);
             } else {
@@ -82,7 +82,7 @@ final class PeerConnection extends ByteToMessageDecoder {
         }
     }
 
-    void say(PeerMessage.Control message) {
+    void send(PeerMessage.Control message) {
         if (context != null) {
             ByteBuf out = context.alloc().buffer();
             MessageWriter.write(out, message);
@@ -97,7 +97,7 @@ final class PeerConnection extends ByteToMessageDecoder {
         }
     }
 
-    void closeUnlessGreeted() {
+    void closeUnlessEstablished() {
         if (session == null) {
             close();
         }
@@ -120,14 +120,14 @@ final class PeerConnection extends ByteToMessageDecoder {
             // Abandoned while connecting. Sending the hello would make the peer drop its active
             // connection.
             close();
-        } else if (greeting != null) {
-            write(opened, line(opened, greeting.text()));
+        } else if (hello != null) {
+            write(opened, line(opened, hello.text()));
         }
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext open) {
-        say();
+        send();
     }
 
     @Override
@@ -137,53 +137,53 @@ final class PeerConnection extends ByteToMessageDecoder {
             return;
         }
         try {
-            PeerSession speaking = session;
-            if (speaking == null) {
+            PeerSession active = session;
+            if (active == null) {
                 readLine(open, in);
                 return;
             }
             PeerMessage message = MessageReader.next(in);
             if (message != null) {
-                speaking.hear(message, host.nowMs());
-                host.heard(this, message);
+                active.receive(message, owner.nowMs());
+                owner.onMessage(this, message);
             }
-        } catch (PeerFault fault) {
+        } catch (PeerProtocolException violation) {
             in.skipBytes(in.readableBytes());
-            host.faulty(this, fault);
-            ByteBuf complaint = open.alloc().buffer();
-            MessageWriter.write(complaint, fault.complaint());
-            writeLast(open, complaint);
+            owner.onProtocolError(this, violation);
+            ByteBuf error = open.alloc().buffer();
+            MessageWriter.write(error, violation.errorMessage());
+            writeLast(open, error);
         }
     }
 
-    private void readLine(ChannelHandlerContext open, ByteBuf in) throws PeerFault {
+    private void readLine(ChannelHandlerContext open, ByteBuf in) throws PeerProtocolException {
         int length = in.bytesBefore((byte) '\n');
         if (length > MAX_LINE || (length < 0 && in.readableBytes() > MAX_LINE)) {
-            throw PeerFault.malformed("hello message line is too long");
+            throw PeerProtocolException.malformed("hello message line is too long");
         }
         if (length < 0) {
             return;
         }
         String line = in.readString(length, StandardCharsets.ISO_8859_1).stripTrailing();
         in.skipBytes(1);
-        if (greeting != null) {
-            host.answered(this, Status.ofLine(line));
+        if (hello != null) {
+            owner.onStatus(this, Status.ofLine(line));
             if (session == null) {
                 close();
             }
             return;
         }
         lines.add(line);
-        Status complaint = Greeting.complaint(lines);
-        if (complaint != null) {
+        Status error = HelloMessage.validate(lines);
+        if (error != null) {
             in.skipBytes(in.readableBytes());
-            answer(open, complaint);
-        } else if (lines.size() == Greeting.LINES) {
-            answer(open, host.greeted(this, Greeting.of(lines)));
+            respond(open, error);
+        } else if (lines.size() == HelloMessage.LINES) {
+            respond(open, owner.onHello(this, HelloMessage.of(lines)));
         }
     }
 
-    private void answer(ChannelHandlerContext open, @Nullable Status status) {
+    private void respond(ChannelHandlerContext open, @Nullable Status status) {
         if (status == null) {
             close();
         } else if (status == Status.SUCCESS) {
@@ -202,13 +202,13 @@ final class PeerConnection extends ByteToMessageDecoder {
     @Override
     public void channelReadComplete(ChannelHandlerContext open) throws Exception {
         super.channelReadComplete(open);
-        say();
+        send();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext open) throws Exception {
         super.channelInactive(open);
-        host.ended(this);
+        owner.onClosed(this);
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.PeersSection;
 import io.aplomb.balancer.model.PeersSection.Peer;
 import io.aplomb.balancer.model.TlsServer;
-import io.aplomb.balancer.routing.peers.Contact.Step;
-import io.aplomb.balancer.routing.peers.Greeting.Status;
+import io.aplomb.balancer.routing.peers.PeerTimers.Step;
+import io.aplomb.balancer.routing.peers.HelloMessage.Status;
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Loop;
@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runtime of one {@code peers} section, which maintains its connections and replicates its table changes. <p>Confined to the peers event loop unless noted. */
-final class PeerGroup implements PeerConnection.Host {
+final class PeerGroup implements PeerConnection.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerGroup.class);
 
@@ -42,13 +42,13 @@ final class PeerGroup implements PeerConnection.Host {
     private static final long TICK_MS = 250;
 
     /** Time allowed for an incoming connection to complete TLS and send its hello message. */
-    private static final long GREETING_MS = 5_000;
+    private static final long HANDSHAKE_TIMEOUT_MS = 5_000;
 
     /** Delay during which changes are batched. */
-    private static final long GATHERING_MS = 10;
+    private static final long BATCH_DELAY_MS = 10;
 
     /** Maximum random delay that keeps two peers from reconnecting simultaneously. */
-    private static final long CHANCE_MS = 2_000;
+    private static final long MAX_JITTER_MS = 2_000;
 
     private final PeersSection section;
     private final List<StickTable> tables;
@@ -56,12 +56,12 @@ final class PeerGroup implements PeerConnection.Host {
     private final Connections connections;
     private final Resync resync;
     private final Peers.Log log;
-    private final Map<String, Remote> remotes = new LinkedHashMap<>();
-    private final AtomicBoolean gathering = new AtomicBoolean();
-    private @Nullable ScheduledFuture<?> ticking;
+    private final Map<String, RemotePeer> remotes = new LinkedHashMap<>();
+    private final AtomicBoolean sendScheduled = new AtomicBoolean();
+    private @Nullable ScheduledFuture<?> tickTask;
 
     /** The connection from the previous process on this machine. */
-    private @Nullable PeerConnection former;
+    private @Nullable PeerConnection predecessor;
 
     private volatile List<PeerStatus> statuses = List.of();
     private volatile boolean complete;
@@ -82,7 +82,7 @@ final class PeerGroup implements PeerConnection.Host {
         this.resync = new Resync(nowMs());
         for (Peer peer : section.peers()) {
             if (!peer.name().equals(section.localPeer())) {
-                remotes.put(peer.name(), new Remote(peer, links(), nowMs()));
+                remotes.put(peer.name(), new RemotePeer(peer, links(), nowMs()));
             }
         }
         publish(nowMs());
@@ -98,15 +98,15 @@ final class PeerGroup implements PeerConnection.Host {
 
     void start() {
         tables.forEach(table -> table.onChange(this::changed));
-        ticking =
+        tickTask =
                 loop.executor().scheduleAtFixedRate(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
     void stop() {
-        if (ticking != null) {
-            ticking.cancel(false);
+        if (tickTask != null) {
+            tickTask.cancel(false);
         }
-        for (Remote remote : remotes.values()) {
+        for (RemotePeer remote : remotes.values()) {
             PeerConnection connection = remote.connection;
             remote.connection = null;
             if (connection != null) {
@@ -118,22 +118,22 @@ final class PeerGroup implements PeerConnection.Host {
     /** Disconnects from the peers and transfers the tables to the successor process, if any. @param done completed with whether a successor took them */
     void handOver(CompletableFuture<Boolean> done) {
         stop();
-        new Handover(section, links(), this::dial, loop, done).call();
+        new Handover(section, links(), this::dial, loop, done).connect();
     }
 
     /** Returns whether this group matches the given configuration. Callable from any thread. */
-    boolean is(PeersSection wanted, Collection<StickTable> itsTables, TlsContexts contexts) {
+    boolean matches(PeersSection wanted, Collection<StickTable> wantedTables, TlsContexts contexts) {
         return section.localPeer().equals(wanted.localPeer())
                 && section.peers().equals(wanted.peers())
                 && section.log().equals(wanted.log())
                 && section.updatesAtOnce() == wanted.updatesAtOnce()
                 && Objects.equals(tlsOf(section), tlsOf(wanted))
-                && tables.equals(List.copyOf(itsTables))
-                && trustsAs(contexts);
+                && tables.equals(List.copyOf(wantedTables))
+                && hasSameTrust(contexts);
     }
 
     /** Returns whether the trust settings are unchanged. A peer with a revoked certificate must not stay connected. */
-    private boolean trustsAs(TlsContexts newer) {
+    private boolean hasSameTrust(TlsContexts newer) {
         Bind bind = section.bind();
         return (bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind))
                 && section.peers().stream()
@@ -171,22 +171,22 @@ final class PeerGroup implements PeerConnection.Host {
 
     /** Returns the status of a peer that has never been connected. Callable from any thread. */
     PeerStatus initialStatus(Peer peer) {
-        return new Remote(peer, links(), 0).status(0);
+        return new RemotePeer(peer, links(), 0).status(0);
     }
 
     /** Schedules the sending of changed entries. Callable from any thread. */
     private void changed() {
-        if (gathering.compareAndSet(false, true)) {
+        if (sendScheduled.compareAndSet(false, true)) {
             ScheduledFuture<?> _ =
-                    loop.executor().schedule(this::tell, GATHERING_MS, TimeUnit.MILLISECONDS);
+                    loop.executor().schedule(this::sendUpdates, BATCH_DELAY_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void tell() {
-        gathering.set(false);
-        for (Remote remote : remotes.values()) {
+    private void sendUpdates() {
+        sendScheduled.set(false);
+        for (RemotePeer remote : remotes.values()) {
             if (remote.connection != null) {
-                remote.connection.say();
+                remote.connection.send();
             }
         }
     }
@@ -194,49 +194,49 @@ final class PeerGroup implements PeerConnection.Host {
     private void tick() {
         long nowMs = nowMs();
         resync.tick(nowMs);
-        for (Remote remote : remotes.values()) {
-            step(remote, remote.contact.due(nowMs), nowMs);
+        for (RemotePeer remote : remotes.values()) {
+            step(remote, remote.timers.due(nowMs), nowMs);
         }
-        tell();
+        sendUpdates();
         publish(nowMs);
     }
 
     private void publish(long nowMs) {
         complete = resync.isComplete();
-        resyncEndsMs = resync.waitsUntilMs();
+        resyncEndsMs = resync.deadlineMs();
         statuses = remotes.values().stream().map(remote -> remote.status(nowMs)).toList();
     }
 
-    private void step(Remote remote, Step step, long nowMs) {
+    private void step(RemotePeer remote, Step step, long nowMs) {
         PeerConnection connection = remote.connection;
         switch (step) {
             case NOTHING -> {}
-            case CALL -> call(remote, nowMs);
-            case BEAT -> {
+            case CONNECT -> connect(remote, nowMs);
+            case HEARTBEAT -> {
                 if (connection != null) {
-                    connection.say(PeerMessage.Control.HEARTBEAT);
-                    remote.contact.spoke(nowMs);
-                    remote.counts = remote.counts.heartbeatSaid();
+                    connection.send(PeerMessage.Control.HEARTBEAT);
+                    remote.timers.sent(nowMs);
+                    remote.counts = remote.counts.withHeartbeatSent();
                 }
             }
-            case HANG_UP -> {
-                remote.counts = remote.counts.silence();
-                hangUp(remote);
+            case DISCONNECT -> {
+                remote.counts = remote.counts.withTimeout();
+                disconnect(remote);
             }
         }
     }
 
-    private void call(Remote remote, long nowMs) {
-        remote.contact.calling(nowMs);
-        remote.counts = remote.counts.call();
+    private void connect(RemotePeer remote, long nowMs) {
+        remote.timers.connecting(nowMs);
+        remote.counts = remote.counts.withConnectAttempt();
         remote.lastStatus = Status.CONNECTING;
-        Greeting greeting =
-                new Greeting(
+        HelloMessage hello =
+                new HelloMessage(
                         remote.minorVersion,
                         remote.peer.name(),
                         section.localPeer(),
                         ProcessHandle.current().pid());
-        PeerConnection connection = new PeerConnection(this, greeting);
+        PeerConnection connection = new PeerConnection(this, hello);
         remote.connection = connection;
         dial(remote.peer, connection);
     }
@@ -285,19 +285,19 @@ final class PeerGroup implements PeerConnection.Host {
         ScheduledFuture<?> _ =
                 loop.executor()
                         .schedule(
-                                connection::closeUnlessGreeted, GREETING_MS, TimeUnit.MILLISECONDS);
+                                connection::closeUnlessEstablished, HANDSHAKE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void hangUp(Remote remote) {
+    private void disconnect(RemotePeer remote) {
         PeerConnection connection = remote.connection;
         if (connection != null) {
-            ended(connection);
+            onClosed(connection);
             connection.close();
         }
     }
 
-    private @Nullable Remote of(PeerConnection connection) {
-        for (Remote remote : remotes.values()) {
+    private @Nullable RemotePeer of(PeerConnection connection) {
+        for (RemotePeer remote : remotes.values()) {
             if (remote.connection == connection) {
                 return remote;
             }
@@ -305,64 +305,64 @@ final class PeerGroup implements PeerConnection.Host {
         return null;
     }
 
-    private void warn(String what) {
+    private void warn(String message) {
         // The message may contain names that the remote side controls.
-        String printable = what.replaceAll("\\p{Cntrl}", "?");
+        String printable = message.replaceAll("\\p{Cntrl}", "?");
         LOG.warn("peers {}: {}", section.name(), printable);
         log(WARNING_LEVEL, printable);
     }
 
-    private void log(int level, String what) {
-        log.write(section.log(), level, "Peers %s: %s.".formatted(section.name(), what));
+    private void log(int level, String message) {
+        log.write(section.log(), level, "Peers %s: %s.".formatted(section.name(), message));
     }
 
     // Connection callbacks
 
     @Override
-    public @Nullable Status greeted(PeerConnection connection, Greeting greeting) {
-        if (!greeting.to().equals(section.localPeer())) {
+    public @Nullable Status onHello(PeerConnection connection, HelloMessage hello) {
+        if (!hello.to().equals(section.localPeer())) {
             warn(
                     "%s tried to connect to '%s', but the local peer is '%s'"
-                            .formatted(greeting.from(), greeting.to(), section.localPeer()));
+                            .formatted(hello.from(), hello.to(), section.localPeer()));
             return Status.WRONG_HOST;
         }
-        boolean timed = greeting.minorVersion() >= Greeting.MINOR_VERSION;
-        if (greeting.from().equals(section.localPeer())) {
+        boolean timed = hello.minorVersion() >= HelloMessage.MINOR_VERSION;
+        if (hello.from().equals(section.localPeer())) {
             // The previous process on this machine hands over its tables and exits.
-            former = connection;
+            predecessor = connection;
             // It starts the transfer without a request.
-            boolean _ = resync.asks(greeting.from());
-            connection.begin(
+            boolean _ = resync.trySelectSource(hello.from());
+            connection.startSession(
                     new PeerSession(
-                            greeting.from(), links(), resync, timed, section.updatesAtOnce()));
+                            hello.from(), links(), resync, timed, section.updatesAtOnce()));
             return Status.SUCCESS;
         }
-        Remote remote = remotes.get(greeting.from());
+        RemotePeer remote = remotes.get(hello.from());
         if (remote == null) {
-            warn("'%s' is not a configured peer".formatted(greeting.from()));
+            warn("'%s' is not a configured peer".formatted(hello.from()));
             return Status.UNKNOWN_PEER;
         }
         PeerConnection own = remote.connection;
-        boolean first = section.localPeer().compareTo(greeting.from()) < 0;
-        if (own != null && own.awaitsAnswer() && first) {
+        boolean first = section.localPeer().compareTo(hello.from()) < 0;
+        if (own != null && own.awaitsStatus() && first) {
             // Simultaneous connections: keep the one opened by the peer whose name sorts first.
             return null;
         }
         // The peer considers any existing connection dead.
-        hangUp(remote);
+        disconnect(remote);
         remote.connection = connection;
-        begin(remote, timed);
+        startSession(remote, timed);
         return Status.SUCCESS;
     }
 
     @Override
-    public void answered(PeerConnection connection, @Nullable Status status) {
-        Remote remote = of(connection);
+    public void onStatus(PeerConnection connection, @Nullable Status status) {
+        RemotePeer remote = of(connection);
         if (remote == null) {
             return;
         }
         if (status == Status.SUCCESS) {
-            begin(remote, remote.minorVersion >= Greeting.MINOR_VERSION);
+            startSession(remote, remote.minorVersion >= HelloMessage.MINOR_VERSION);
             return;
         }
         if (status == Status.BAD_VERSION) {
@@ -374,13 +374,13 @@ final class PeerGroup implements PeerConnection.Host {
         remote.lastStatus = status;
     }
 
-    private void begin(Remote remote, boolean timed) {
+    private void startSession(RemotePeer remote, boolean timed) {
         PeerConnection connection = remote.connection;
         if (connection != null) {
-            remote.contact.together(nowMs());
+            remote.timers.connected(nowMs());
             remote.lastStatus = Status.SUCCESS;
-            remote.greetedMs = nowMs();
-            connection.begin(
+            remote.lastHandshakeMs = nowMs();
+            connection.startSession(
                     new PeerSession(
                             remote.peer.name(),
                             remote.tables,
@@ -392,12 +392,12 @@ final class PeerGroup implements PeerConnection.Host {
     }
 
     @Override
-    public void heard(PeerConnection connection, PeerMessage message) {
-        Remote remote = of(connection);
+    public void onMessage(PeerConnection connection, PeerMessage message) {
+        RemotePeer remote = of(connection);
         if (remote != null) {
-            remote.contact.heard(nowMs());
+            remote.timers.received(nowMs());
             if (message == PeerMessage.Control.HEARTBEAT) {
-                remote.counts = remote.counts.heartbeatHeard();
+                remote.counts = remote.counts.withHeartbeatReceived();
             } else if (message instanceof PeerMessage.Control) {
                 // The end of a resync releases the updates held back from the other peers.
                 changed();
@@ -406,12 +406,12 @@ final class PeerGroup implements PeerConnection.Host {
     }
 
     @Override
-    public void faulty(PeerConnection connection, PeerFault fault) {
-        Remote remote = of(connection);
+    public void onProtocolError(PeerConnection connection, PeerProtocolException error) {
+        RemotePeer remote = of(connection);
         String name = remote == null ? "an unidentified peer" : remote.peer.name();
-        warn(name + " caused a protocol error: " + fault.getMessage());
+        warn(name + " caused a protocol error: " + error.getMessage());
         if (remote != null) {
-            remote.counts = remote.counts.fault();
+            remote.counts = remote.counts.withProtocolError();
         }
     }
 
@@ -421,19 +421,19 @@ final class PeerGroup implements PeerConnection.Host {
     }
 
     @Override
-    public void ended(PeerConnection connection) {
-        if (connection == former) {
-            former = null;
-            resync.lost(section.localPeer(), nowMs());
+    public void onClosed(PeerConnection connection) {
+        if (connection == predecessor) {
+            predecessor = null;
+            resync.disconnected(section.localPeer(), nowMs());
         }
-        Remote remote = of(connection);
+        RemotePeer remote = of(connection);
         if (remote != null) {
             remote.connection = null;
             if (remote.lastStatus == Status.SUCCESS) {
                 log(NOTICE_LEVEL, remote.peer.name() + " is disconnected");
             }
-            resync.lost(remote.peer.name(), nowMs());
-            remote.contact.apart(nowMs(), ThreadLocalRandom.current().nextLong(CHANCE_MS));
+            resync.disconnected(remote.peer.name(), nowMs());
+            remote.timers.disconnected(nowMs(), ThreadLocalRandom.current().nextLong(MAX_JITTER_MS));
         }
     }
 }

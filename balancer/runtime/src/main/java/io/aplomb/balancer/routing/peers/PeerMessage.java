@@ -22,7 +22,7 @@ sealed interface PeerMessage {
     }
 
     /** Messages of the error class, which end the connection. The ordinals are the wire numbers. */
-    enum Complaint implements PeerMessage {
+    enum ErrorMessage implements PeerMessage {
         PROTOCOL,
         SIZE_LIMIT
     }

@@ -1,7 +1,7 @@
 package io.aplomb.balancer.routing.peers;
 
 import io.aplomb.balancer.routing.peers.PeerMessage.Acknowledgement;
-import io.aplomb.balancer.routing.peers.PeerMessage.Complaint;
+import io.aplomb.balancer.routing.peers.PeerMessage.ErrorMessage;
 import io.aplomb.balancer.routing.peers.PeerMessage.Control;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
@@ -24,65 +24,65 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerSession {
 
-    private enum Teaching {
+    private enum ResyncPhase {
         NONE,
-        LESSON,
-        TAUGHT
+        SENDING,
+        AWAITING_CONFIRM
     }
 
     /** A table of the peer and the matching local table. */
-    private record Heard(TableLink link, TableShape theirs) {}
+    private record RemoteTable(TableLink link, TableShape remoteShape) {}
 
     private final String peer;
     private final List<TableLink> tables;
     private final Resync resync;
-    private final boolean knowsTimedUpdates;
+    private final boolean supportsTimedUpdates;
     private final int updatesAtOnce;
-    private final ServerNames names = new ServerNames();
-    private final Map<Integer, Heard> theirTables = new HashMap<>();
-    private @Nullable Heard heardOf;
-    private @Nullable TableLink saidOf;
-    private Teaching teaching = Teaching.NONE;
-    private boolean pupil;
+    private final ServerNameDictionary names = new ServerNameDictionary();
+    private final Map<Integer, RemoteTable> remoteTables = new HashMap<>();
+    private @Nullable RemoteTable receivingTable;
+    private @Nullable TableLink sendingTable;
+    private ResyncPhase resyncPhase = ResyncPhase.NONE;
+    private boolean receivingResync;
     private int confirmations;
 
-    /** Creates the session. @param tables the replication state of the local tables for this peer @param knowsTimedUpdates whether the peer uses version 2.1 or later */
+    /** Creates the session. @param tables the replication state of the local tables for this peer @param supportsTimedUpdates whether the peer uses version 2.1 or later */
     PeerSession(
             String peer,
             List<TableLink> tables,
             Resync resync,
-            boolean knowsTimedUpdates,
+            boolean supportsTimedUpdates,
             int updatesAtOnce) {
         this.updatesAtOnce = updatesAtOnce;
         this.peer = peer;
         this.tables = List.copyOf(tables);
         this.resync = resync;
-        this.knowsTimedUpdates = knowsTimedUpdates;
+        this.supportsTimedUpdates = supportsTimedUpdates;
         tables.forEach(TableLink::connected);
     }
 
     /** Starts sending all entries, with their remaining lifetimes, to the successor process. */
     void handOver() {
-        teach();
-        tables.forEach(TableLink::skipNews);
+        sendResync();
+        tables.forEach(TableLink::skipPendingUpdates);
     }
 
-    private void teach() {
-        tables.forEach(TableLink::beginLesson);
-        teaching = Teaching.LESSON;
+    private void sendResync() {
+        tables.forEach(TableLink::startResync);
+        resyncPhase = ResyncPhase.SENDING;
     }
 
-    /** Processes a message from the peer. @throws PeerFault if it violates the protocol; the caller must then close the connection */
-    void hear(PeerMessage message, long nowMs) throws PeerFault {
+    /** Processes a message from the peer. @throws PeerProtocolException if it violates the protocol; the caller must then close the connection */
+    void receive(PeerMessage message, long nowMs) throws PeerProtocolException {
         switch (message) {
             case Control control -> control(control, nowMs);
-            case Complaint complaint ->
-                    throw PeerFault.malformed("the peer reported error " + complaint);
-            case PeerMessage.Definition(TableShape theirs) -> define(theirs);
-            case PeerMessage.Switch(int table) -> heardOf = theirTables.get(table);
+            case ErrorMessage error ->
+                    throw PeerProtocolException.malformed("the peer reported error " + error);
+            case PeerMessage.Definition(TableShape remoteShape) -> define(remoteShape);
+            case PeerMessage.Switch(int table) -> receivingTable = remoteTables.get(table);
             case PeerMessage.Update update -> {
-                if (heardOf != null) {
-                    heardOf.link().learn(peer, update, heardOf.theirs(), names);
+                if (receivingTable != null) {
+                    receivingTable.link().applyUpdate(peer, update, receivingTable.remoteShape(), names);
                 }
             }
             case Acknowledgement(int table, int update) -> acknowledged(table, update);
@@ -92,38 +92,38 @@ final class PeerSession {
 
     private void control(Control control, long nowMs) {
         switch (control) {
-            case RESYNC_REQUEST -> teach();
+            case RESYNC_REQUEST -> sendResync();
             case RESYNC_FINISHED, RESYNC_PARTIAL -> {
-                resync.taught(peer, control == Control.RESYNC_FINISHED, nowMs);
-                pupil = false;
+                resync.transferFinished(peer, control == Control.RESYNC_FINISHED, nowMs);
+                receivingResync = false;
                 confirmations++;
             }
             case RESYNC_CONFIRM -> {
-                if (teaching == Teaching.TAUGHT) {
-                    tables.forEach(TableLink::endLesson);
-                    teaching = Teaching.NONE;
+                if (resyncPhase == ResyncPhase.AWAITING_CONFIRM) {
+                    tables.forEach(TableLink::finishResync);
+                    resyncPhase = ResyncPhase.NONE;
                 }
             }
             case HEARTBEAT -> {}
         }
     }
 
-    private void define(TableShape theirs) {
-        heardOf = null;
+    private void define(TableShape remoteShape) {
+        receivingTable = null;
         for (TableLink link : tables) {
-            if (link.shape().name().equals(theirs.name()) && link.shape().hasKeysOf(theirs)) {
-                heardOf = new Heard(link, theirs);
-                link.defined(theirs);
+            if (link.shape().name().equals(remoteShape.name()) && link.shape().hasKeysOf(remoteShape)) {
+                receivingTable = new RemoteTable(link, remoteShape);
+                link.defined(remoteShape);
                 // Keep one id per table; otherwise a peer could grow the map without bound.
-                theirTables.values().removeIf(former -> former.link() == link);
-                theirTables.put(theirs.id(), heardOf);
+                remoteTables.values().removeIf(previous -> previous.link() == link);
+                remoteTables.put(remoteShape.id(), receivingTable);
             }
         }
     }
 
     private void acknowledged(int table, int update) {
         // Acknowledgements during a resync refer to the resync's update numbers.
-        if (teaching != Teaching.NONE) {
+        if (resyncPhase != ResyncPhase.NONE) {
             return;
         }
         for (TableLink link : tables) {
@@ -134,22 +134,22 @@ final class PeerSession {
     }
 
     /** Writes the pending messages. @return true if more remain, to be written once the channel is writable */
-    boolean say(ByteBuf out) {
-        if (resync.asks(peer)) {
-            pupil = true;
+    boolean writePending(ByteBuf out) {
+        if (resync.trySelectSource(peer)) {
+            receivingResync = true;
             MessageWriter.write(out, Control.RESYNC_REQUEST);
         }
-        for (Heard heard : theirTables.values()) {
-            Acknowledgement message = heard.link().acknowledgement(heard.theirs().id());
+        for (RemoteTable remoteTable : remoteTables.values()) {
+            Acknowledgement message = remoteTable.link().acknowledgement(remoteTable.remoteShape().id());
             if (message != null) {
                 MessageWriter.write(out, message);
             }
         }
         boolean more =
-                switch (teaching) {
-                    case LESSON -> teach(out);
-                    case TAUGHT -> false;
-                    case NONE -> !pupil && !resync.holdsNews() && tell(out);
+                switch (resyncPhase) {
+                    case SENDING -> sendResync(out);
+                    case AWAITING_CONFIRM -> false;
+                    case NONE -> !receivingResync && !resync.holdsUpdates() && writeUpdates(out);
                 };
         while (confirmations > 0) {
             MessageWriter.write(out, Control.RESYNC_CONFIRM);
@@ -158,39 +158,39 @@ final class PeerSession {
         return more;
     }
 
-    private boolean teach(ByteBuf out) {
-        int room = updatesAtOnce;
+    private boolean sendResync(ByteBuf out) {
+        int budget = updatesAtOnce;
         for (TableLink link : tables) {
-            about(link, out);
-            room -= link.teach(out, room, knowsTimedUpdates, names);
-            if (room == 0) {
+            selectTable(link, out);
+            budget -= link.writeResync(out, budget, supportsTimedUpdates, names);
+            if (budget == 0) {
                 return true;
             }
         }
         MessageWriter.write(
                 out, resync.isComplete() ? Control.RESYNC_FINISHED : Control.RESYNC_PARTIAL);
-        teaching = Teaching.TAUGHT;
+        resyncPhase = ResyncPhase.AWAITING_CONFIRM;
         return false;
     }
 
-    private boolean tell(ByteBuf out) {
-        int room = updatesAtOnce;
+    private boolean writeUpdates(ByteBuf out) {
+        int budget = updatesAtOnce;
         for (TableLink link : tables) {
-            if (link.hasNews()) {
-                about(link, out);
-                room -= link.tell(out, room, names);
+            if (link.hasPendingUpdates()) {
+                selectTable(link, out);
+                budget -= link.writeUpdates(out, budget, names);
             }
-            if (room == 0) {
+            if (budget == 0) {
                 return true;
             }
         }
         return false;
     }
 
-    private void about(TableLink link, ByteBuf out) {
-        if (link != saidOf) {
+    private void selectTable(TableLink link, ByteBuf out) {
+        if (link != sendingTable) {
             MessageWriter.write(out, link.shape());
-            saidOf = link;
+            sendingTable = link;
         }
     }
 }

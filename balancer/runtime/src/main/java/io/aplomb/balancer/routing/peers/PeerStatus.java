@@ -1,19 +1,19 @@
 package io.aplomb.balancer.routing.peers;
 
-import io.aplomb.balancer.routing.peers.Greeting.Status;
+import io.aplomb.balancer.routing.peers.HelloMessage.Status;
 import io.aplomb.balancer.routing.stick.StickTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Snapshot of the state of one peer, for {@code show peers}. @param connected whether the handshake succeeded and the connection is open @param lastStatus result of the last handshake, or null before the first @param greetedMs monotonic time of the last successful handshake @param callsInMs time until the next connection attempt, or 0 if none is scheduled @param beatsInMs time until the next heartbeat, if connected */
+/** Snapshot of the state of one peer, for {@code show peers}. @param connected whether the handshake succeeded and the connection is open @param lastStatus result of the last handshake, or null before the first @param lastHandshakeMs monotonic time of the last successful handshake @param reconnectInMs time until the next connection attempt, or 0 if none is scheduled @param heartbeatInMs time until the next heartbeat, if connected */
 record PeerStatus(
         String name,
         boolean connected,
         String address,
         @Nullable Status lastStatus,
-        long greetedMs,
-        long callsInMs,
-        long beatsInMs,
+        long lastHandshakeMs,
+        long reconnectInMs,
+        long heartbeatInMs,
         Counts counts,
         List<Table> tables) {
 
@@ -22,27 +22,27 @@ record PeerStatus(
     }
 
     /** Event counters since the section started. */
-    record Counts(int heartbeatsSaid, int heartbeatsHeard, int silences, int calls, int faults) {
+    record Counts(int heartbeatsSent, int heartbeatsReceived, int timeouts, int connectAttempts, int protocolErrors) {
         static final Counts NONE = new Counts(0, 0, 0, 0, 0);
 
-        Counts heartbeatSaid() {
-            return new Counts(heartbeatsSaid + 1, heartbeatsHeard, silences, calls, faults);
+        Counts withHeartbeatSent() {
+            return new Counts(heartbeatsSent + 1, heartbeatsReceived, timeouts, connectAttempts, protocolErrors);
         }
 
-        Counts heartbeatHeard() {
-            return new Counts(heartbeatsSaid, heartbeatsHeard + 1, silences, calls, faults);
+        Counts withHeartbeatReceived() {
+            return new Counts(heartbeatsSent, heartbeatsReceived + 1, timeouts, connectAttempts, protocolErrors);
         }
 
-        Counts silence() {
-            return new Counts(heartbeatsSaid, heartbeatsHeard, silences + 1, calls, faults);
+        Counts withTimeout() {
+            return new Counts(heartbeatsSent, heartbeatsReceived, timeouts + 1, connectAttempts, protocolErrors);
         }
 
-        Counts call() {
-            return new Counts(heartbeatsSaid, heartbeatsHeard, silences, calls + 1, faults);
+        Counts withConnectAttempt() {
+            return new Counts(heartbeatsSent, heartbeatsReceived, timeouts, connectAttempts + 1, protocolErrors);
         }
 
-        Counts fault() {
-            return new Counts(heartbeatsSaid, heartbeatsHeard, silences, calls, faults + 1);
+        Counts withProtocolError() {
+            return new Counts(heartbeatsSent, heartbeatsReceived, timeouts, connectAttempts, protocolErrors + 1);
         }
     }
 
@@ -50,9 +50,9 @@ record PeerStatus(
     record Table(
             StickTable table,
             int id,
-            @Nullable TableShape theirs,
-            long told,
+            @Nullable TableShape remoteShape,
+            long lastSent,
             long acknowledged,
-            long heard,
-            long heardSaid) {}
+            long lastReceived,
+            long lastAckSent) {}
 }

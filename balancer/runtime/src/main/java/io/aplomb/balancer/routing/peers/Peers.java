@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Runtime of all {@code peers} sections, which replicate stick tables with other Aplomb or HAProxy instances. <p>Survives reloads; unchanged sections keep their connections. Thread-safe. */
 public final class Peers implements AutoCloseable {
 
-    private static final int BUFFER_OCTETS = 16_384;
+    private static final int BUFFER_BYTES = 16_384;
 
     /** Maximum time that a stopping process waits for the handover to its successor. */
     private static final long HANDOVER_MS = 5_000;
@@ -52,7 +52,7 @@ public final class Peers implements AutoCloseable {
     public synchronized void use(
             ProxyConfig config, Collection<StickTable> tables, TlsContexts tls) {
         Map<String, PeerGroup> next = new LinkedHashMap<>();
-        Map<String, PeerGroup> former = groups;
+        Map<String, PeerGroup> previous = groups;
         for (PeersSection section : config.peers().values()) {
             if (section.bind() == null) {
                 continue;
@@ -62,27 +62,27 @@ public final class Peers implements AutoCloseable {
                             .filter(table -> section.name().equals(table.spec().peers()))
                             .sorted(Comparator.comparing(StickTable::name))
                             .toList();
-            PeerGroup running = former.get(section.name());
-            boolean goesOn = running != null && running.is(section, shared, tls);
-            PeerGroup group = running != null && goesOn ? running : made(section, shared);
+            PeerGroup running = previous.get(section.name());
+            boolean unchanged = running != null && running.matches(section, shared, tls);
+            PeerGroup group = running != null && unchanged ? running : newGroup(section, shared);
             group.use(tls);
             next.put(section.name(), group);
-            if (!goesOn) {
+            if (!unchanged) {
                 loop().execute(group::start);
             }
         }
         groups = next;
-        for (PeerGroup group : former.values()) {
+        for (PeerGroup group : previous.values()) {
             if (!next.containsValue(group)) {
                 loop().execute(group::stop);
             }
         }
     }
 
-    private PeerGroup made(PeersSection section, List<StickTable> tables) {
+    private PeerGroup newGroup(PeersSection section, List<StickTable> tables) {
         Loop loop = loop();
         Connections connections =
-                new Connections(transport, loop.allocator(), BUFFER_OCTETS, _ -> {});
+                new Connections(transport, loop.allocator(), BUFFER_BYTES, _ -> {});
         return new PeerGroup(section, tables, loop, connections, log);
     }
 
@@ -95,14 +95,14 @@ public final class Peers implements AutoCloseable {
     }
 
     /** Returns the handler for incoming connections to the named section. */
-    public Admission door(String section) {
-        return new Door(section);
+    public Admission admission(String section) {
+        return new PeerAdmission(section);
     }
 
-    private final class Door implements Admission {
+    private final class PeerAdmission implements Admission {
         private final String section;
 
-        Door(String section) {
+        PeerAdmission(String section) {
             this.section = section;
         }
 
@@ -132,8 +132,8 @@ public final class Peers implements AutoCloseable {
     }
 
     /** Runs {@code show peers [SECTION]}. */
-    public String show(List<String> words) {
-        return PeersText.of(groups.values(), words);
+    public String show(List<String> arguments) {
+        return PeersText.of(groups.values(), arguments);
     }
 
     /** Starts transferring the tables to the successor process on this machine, if any. Does not block; {@link #close} waits for completion. Must be called after the listeners are closed. */

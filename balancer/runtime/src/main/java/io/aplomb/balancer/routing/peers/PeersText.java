@@ -1,7 +1,7 @@
 package io.aplomb.balancer.routing.peers;
 
 import io.aplomb.balancer.model.PeersSection.Peer;
-import io.aplomb.balancer.routing.peers.Greeting.Status;
+import io.aplomb.balancer.routing.peers.HelloMessage.Status;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -24,9 +24,9 @@ final class PeersText {
     private PeersText() {}
 
     /** Formats the named section, or all sections if none is named. */
-    static String of(Collection<PeerGroup> groups, List<String> words) {
-        boolean option = !words.isEmpty() && List.of("dict", "-").contains(words.getFirst());
-        List<String> names = words.subList(option ? 1 : 0, words.size());
+    static String of(Collection<PeerGroup> groups, List<String> arguments) {
+        boolean option = !arguments.isEmpty() && List.of("dict", "-").contains(arguments.getFirst());
+        List<String> names = arguments.subList(option ? 1 : 0, arguments.size());
         StringBuilder out = new StringBuilder();
         for (PeerGroup group : groups) {
             if (names.isEmpty() || names.getFirst().equals(group.section().name())) {
@@ -67,40 +67,40 @@ final class PeersText {
                                 local ? "local" : "remote",
                                 status.connected() ? "active" : "inactive",
                                 status.address(),
-                                last == null ? "NONE" : last.word(),
-                                status.greetedMs() == 0
+                                last == null ? "NONE" : last.label(),
+                                status.lastHandshakeMs() == 0
                                         ? NEVER
-                                        : duration(nowMs - status.greetedMs())));
+                                        : duration(nowMs - status.lastHandshakeMs())));
         out.append(
                 "        reconnect=%s heartbeat=%s"
                         .formatted(
-                                local || status.connected() ? NEVER : duration(status.callsInMs()),
-                                status.connected() ? duration(status.beatsInMs()) : NEVER));
+                                local || status.connected() ? NEVER : duration(status.reconnectInMs()),
+                                status.connected() ? duration(status.heartbeatInMs()) : NEVER));
         PeerStatus.Counts counts = status.counts();
         // A resync is confirmed as soon as it ends.
         out.append(
                 " confirm=0 tx_hbt=%d rx_hbt=%d no_hbt=%d new_conn=%d proto_err=%d\n"
                         .formatted(
-                                counts.heartbeatsSaid(),
-                                counts.heartbeatsHeard(),
-                                counts.silences(),
-                                counts.calls(),
-                                counts.faults()));
+                                counts.heartbeatsSent(),
+                                counts.heartbeatsReceived(),
+                                counts.timeouts(),
+                                counts.connectAttempts(),
+                                counts.protocolErrors()));
         out.append("        flags=0x0").append(status.connected() ? " state=EST\n" : "\n");
     }
 
     private static void append(StringBuilder out, PeerStatus.Table link) {
-        TableShape theirs = link.theirs();
+        TableShape remoteShape = link.remoteShape();
         out.append(
                 "          %s local_id=%d remote_id=%d flags=0x0 remote_data=0x%x\n"
                         .formatted(
                                 identity(link.table()),
                                 link.id(),
-                                theirs == null ? 0 : theirs.id(),
-                                theirs == null ? 0 : theirs.dataTypes()));
+                                remoteShape == null ? 0 : remoteShape.id(),
+                                remoteShape == null ? 0 : remoteShape.dataTypes()));
         out.append(
                 "              last_acked=%d last_pushed=%d last_get=%d"
-                        .formatted(link.heardSaid(), link.told(), link.heard()));
+                        .formatted(link.lastAckSent(), link.lastSent(), link.lastReceived()));
         // A resync always starts with the first entry.
         out.append(" teaching_origin=0 update=%d\n".formatted(link.acknowledged()));
         long latest = link.table().latestChange();

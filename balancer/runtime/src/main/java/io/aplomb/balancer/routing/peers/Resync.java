@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 final class Resync {
 
     /** How long to wait for a peer to resync from. */
-    static final long PATIENCE_MS = 5_000;
+    static final long TIMEOUT_MS = 5_000;
 
-    private final Set<String> knowNoMore = new HashSet<>();
-    private @Nullable String teacher;
+    private final Set<String> partialSources = new HashSet<>();
+    private @Nullable String source;
     private boolean complete;
     private boolean overdue;
-    private long waitsUntilMs;
+    private long deadlineMs;
 
     Resync(long nowMs) {
-        waitsUntilMs = nowMs + PATIENCE_MS;
+        deadlineMs = nowMs + TIMEOUT_MS;
     }
 
     /** Returns an instance that is already complete and requests nothing. */
@@ -32,49 +32,49 @@ final class Resync {
         return complete;
     }
 
-    /** Returns whether local updates are held back until the resync ends, so that a counter restarted at zero does not overwrite the true value elsewhere. A slow source holds them for at most {@link #PATIENCE_MS}. */
-    boolean holdsNews() {
-        return teacher != null && !overdue;
+    /** Returns whether local updates are held back until the resync ends, so that a counter restarted at zero does not overwrite the true value elsewhere. A slow source holds them for at most {@link #TIMEOUT_MS}. */
+    boolean holdsUpdates() {
+        return source != null && !overdue;
     }
 
     /** Selects the connected peer as the resync source if one is needed, and returns whether it did. */
-    boolean asks(String peer) {
-        if (complete || teacher != null || knowNoMore.contains(peer)) {
+    boolean trySelectSource(String peer) {
+        if (complete || source != null || partialSources.contains(peer)) {
             return false;
         }
-        teacher = peer;
+        source = peer;
         return true;
     }
 
     /** Records that the peer has sent all its entries. */
-    void taught(String peer, boolean all, long nowMs) {
-        complete |= all;
-        if (!all && peer.equals(teacher)) {
-            boolean _ = knowNoMore.add(peer);
-            waitsUntilMs = nowMs + PATIENCE_MS;
+    void transferFinished(String peer, boolean upToDate, long nowMs) {
+        complete |= upToDate;
+        if (!upToDate && peer.equals(source)) {
+            boolean _ = partialSources.add(peer);
+            deadlineMs = nowMs + TIMEOUT_MS;
         }
-        if (peer.equals(teacher)) {
-            teacher = null;
+        if (peer.equals(source)) {
+            source = null;
         }
     }
 
     /** Records that a peer disconnected, so that another may become the source. */
-    void lost(String peer, long nowMs) {
-        boolean _ = knowNoMore.remove(peer);
-        if (peer.equals(teacher)) {
-            teacher = null;
-            waitsUntilMs = nowMs + PATIENCE_MS;
+    void disconnected(String peer, long nowMs) {
+        boolean _ = partialSources.remove(peer);
+        if (peer.equals(source)) {
+            source = null;
+            deadlineMs = nowMs + TIMEOUT_MS;
         }
     }
 
     /** Applies the timeout. */
     void tick(long nowMs) {
-        overdue = nowMs >= waitsUntilMs;
-        complete |= teacher == null && overdue;
+        overdue = nowMs >= deadlineMs;
+        complete |= source == null && overdue;
     }
 
     /** Returns the time at which the wait for a source ends. */
-    long waitsUntilMs() {
-        return waitsUntilMs;
+    long deadlineMs() {
+        return deadlineMs;
     }
 }

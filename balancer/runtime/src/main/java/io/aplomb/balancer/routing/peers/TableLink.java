@@ -20,15 +20,15 @@ final class TableLink {
     /** The last change that the peer has acknowledged; kept across connections. */
     private long acknowledged;
 
-    private long told;
+    private long lastSent;
 
     /** Number of the last update written on this connection, or 0. Incremental updates are relative to it. */
     private long written;
 
-    private long lessonAt;
-    private long lessonEnd;
-    private int heard;
-    private int heardSaid;
+    private long resyncPosition;
+    private long resyncEnd;
+    private int lastReceived;
+    private int lastAckSent;
     private @Nullable TableShape remoteShape;
 
     TableLink(StickTable table, int id) {
@@ -46,54 +46,54 @@ final class TableLink {
 
     /** Resets the state for a new connection, so that unacknowledged changes are sent again. */
     void connected() {
-        told = acknowledged;
+        lastSent = acknowledged;
         written = 0;
-        heard = 0;
-        heardSaid = 0;
+        lastReceived = 0;
+        lastAckSent = 0;
     }
 
     /** Starts a full resync to the peer. */
-    void beginLesson() {
-        lessonAt = Long.MIN_VALUE;
-        lessonEnd = table.latestChange();
+    void startResync() {
+        resyncPosition = Long.MIN_VALUE;
+        resyncEnd = table.latestChange();
     }
 
     /** Treats all changes so far as already sent. */
-    void skipNews() {
-        told = table.latestChange();
+    void skipPendingUpdates() {
+        lastSent = table.latestChange();
     }
 
     /** Records that the peer has all changes up to the start of the resync. */
-    void endLesson() {
-        told = lessonEnd;
-        acknowledged = lessonEnd;
+    void finishResync() {
+        lastSent = resyncEnd;
+        acknowledged = resyncEnd;
     }
 
     /** Writes the next entries of a resync with their remaining lifetimes. Local changes not yet sent go out as ordinary updates, because they must apply even if the peer has the entry. @return the number of entries written */
-    int teach(ByteBuf out, int limit, boolean timed, ServerNames names) {
-        List<EntryState> entries = table.changes(lessonAt, lessonEnd, limit);
+    int writeResync(ByteBuf out, int limit, boolean timed, ServerNameDictionary names) {
+        List<EntryState> entries = table.changes(resyncPosition, resyncEnd, limit);
         for (EntryState entry : entries) {
-            write(out, entry, timed && entry.changeNumber() <= told, names);
-            lessonAt = entry.changeNumber();
+            write(out, entry, timed && entry.changeNumber() <= lastSent, names);
+            resyncPosition = entry.changeNumber();
         }
         return entries.size();
     }
 
     /** Writes the next changes. @return the number of entries written */
-    int tell(ByteBuf out, int limit, ServerNames names) {
-        List<EntryState> entries = table.changes(told, Long.MAX_VALUE, limit);
+    int writeUpdates(ByteBuf out, int limit, ServerNameDictionary names) {
+        List<EntryState> entries = table.changes(lastSent, Long.MAX_VALUE, limit);
         for (EntryState entry : entries) {
             write(out, entry, false, names);
-            told = entry.changeNumber();
+            lastSent = entry.changeNumber();
         }
         return entries.size();
     }
 
-    boolean hasNews() {
-        return table.latestChange() > told;
+    boolean hasPendingUpdates() {
+        return table.latestChange() > lastSent;
     }
 
-    private void write(ByteBuf out, EntryState entry, boolean timed, ServerNames names) {
+    private void write(ByteBuf out, EntryState entry, boolean timed, ServerNameDictionary names) {
         ByteBuf content = Unpooled.buffer();
         boolean next = written > 0 && entry.changeNumber() == written + 1;
         written = entry.changeNumber();
@@ -116,22 +116,22 @@ final class TableLink {
 
     /** Records an acknowledgement, which carries only the lower 32 bits of the change number. */
     void acknowledged(int number) {
-        long full = (told & ~WIRE_BITS) | (number & WIRE_BITS);
-        acknowledged = full > told ? Math.max(0, full - WIRE_BITS - 1) : full;
+        long full = (lastSent & ~WIRE_BITS) | (number & WIRE_BITS);
+        acknowledged = full > lastSent ? Math.max(0, full - WIRE_BITS - 1) : full;
     }
 
     /** Records the peer's table definition. */
-    void defined(TableShape theirs) {
-        remoteShape = theirs;
+    void defined(TableShape definition) {
+        remoteShape = definition;
     }
 
     /** Applies an update from the peer. */
-    void learn(String peer, PeerMessage.Update update, TableShape theirs, ServerNames names)
-            throws PeerFault {
-        heard = update.number().orElse(heard + 1);
+    void applyUpdate(String peer, PeerMessage.Update update, TableShape definition, ServerNameDictionary names)
+            throws PeerProtocolException {
+        lastReceived = update.number().orElse(lastReceived + 1);
         // Only resync updates carry a remaining lifetime.
         Origin origin = new Origin(peer, update.expiresInMs().isPresent());
-        table.learn(EntryCodec.read(update, shape, theirs, names), origin);
+        table.applyRemote(EntryCodec.read(update, shape, definition, names), origin);
     }
 
     /** Returns the progress for {@code show peers}. */
@@ -140,18 +140,18 @@ final class TableLink {
                 table,
                 shape.id(),
                 remoteShape,
-                told,
+                lastSent,
                 acknowledged,
-                Integer.toUnsignedLong(heard),
-                Integer.toUnsignedLong(heardSaid));
+                Integer.toUnsignedLong(lastReceived),
+                Integer.toUnsignedLong(lastAckSent));
     }
 
     /** Returns the next acknowledgement, or null if nothing has arrived since the last one. */
-    @Nullable Acknowledgement acknowledgement(int theirId) {
-        if (heard == heardSaid) {
+    @Nullable Acknowledgement acknowledgement(int remoteId) {
+        if (lastReceived == lastAckSent) {
             return null;
         }
-        heardSaid = heard;
-        return new Acknowledgement(theirId, heard);
+        lastAckSent = lastReceived;
+        return new Acknowledgement(remoteId, lastReceived);
     }
 }

@@ -9,7 +9,7 @@ final class Varint {
     private static final int FIRST_BITS = 4;
     private static final int MORE = 0x80;
     private static final int MORE_BITS = 7;
-    private static final int OCTET = 0xFF;
+    private static final int BYTE_MASK = 0xFF;
 
     private Varint() {}
 
@@ -19,18 +19,18 @@ final class Varint {
             out.writeByte((int) value);
             return;
         }
-        out.writeByte(((int) value & OCTET) | FIRST_LONG);
+        out.writeByte(((int) value & BYTE_MASK) | FIRST_LONG);
         long rest = (value - FIRST_LONG) >>> FIRST_BITS;
         while (rest >= MORE) {
-            out.writeByte(((int) rest & OCTET) | MORE);
+            out.writeByte(((int) rest & BYTE_MASK) | MORE);
             rest = (rest - MORE) >>> MORE_BITS;
         }
         out.writeByte((int) rest);
     }
 
-    /** Reads one value. @throws PeerFault if it is truncated or exceeds 64 bits */
-    static long read(ByteBuf in) throws PeerFault {
-        long value = octet(in);
+    /** Reads one value. @throws PeerProtocolException if it is truncated or exceeds 64 bits */
+    static long read(ByteBuf in) throws PeerProtocolException {
+        long value = nextByte(in);
         if (value < FIRST_LONG) {
             return value;
         }
@@ -38,9 +38,9 @@ final class Varint {
         long next;
         do {
             if (shift >= Long.SIZE) {
-                throw PeerFault.malformed("number exceeds 64 bits");
+                throw PeerProtocolException.malformed("number exceeds 64 bits");
             }
-            next = octet(in);
+            next = nextByte(in);
             value += next << shift;
             shift += MORE_BITS;
         } while (next >= MORE);
@@ -48,17 +48,17 @@ final class Varint {
     }
 
     /** Reads a value from 0 to {@code max}. */
-    static int readInt(ByteBuf in, int max) throws PeerFault {
+    static int readInt(ByteBuf in, int max) throws PeerProtocolException {
         long value = read(in);
         if (value < 0 || value > max) {
-            throw PeerFault.malformed("number exceeds " + max);
+            throw PeerProtocolException.malformed("number exceeds " + max);
         }
         return (int) value;
     }
 
-    private static int octet(ByteBuf in) throws PeerFault {
+    private static int nextByte(ByteBuf in) throws PeerProtocolException {
         if (!in.isReadable()) {
-            throw PeerFault.malformed("message truncated inside a number");
+            throw PeerProtocolException.malformed("message truncated inside a number");
         }
         return in.readUnsignedByte();
     }

@@ -21,7 +21,7 @@ public final class CookieCapture {
                         ? null
                         : find(request, from -> request.indexOf(FieldName.COOKIE, from), wanted);
         if (found != null) {
-            stream.captures().requestCookie(cut(found, stream));
+            stream.captures().requestCookie(truncate(found, stream));
         }
     }
 
@@ -31,16 +31,16 @@ public final class CookieCapture {
         String found =
                 wanted == null
                         ? null
-                        : find(response, from -> Cookies.nextSetting(response, from), wanted);
+                        : find(response, from -> Cookies.nextSetCookieField(response, from), wanted);
         if (found != null) {
-            stream.captures().responseCookie(cut(found, stream));
+            stream.captures().responseCookie(truncate(found, stream));
         }
     }
 
     /** Truncates the cookie to {@code tune.http.cookielen}. */
-    private static String cut(String cookie, Stream stream) {
-        int most = stream.proxies().config().global().tuning().cookieLength();
-        return cookie.substring(0, Math.min(cookie.length(), most));
+    private static String truncate(String cookie, Stream stream) {
+        int maxLength = stream.proxies().config().global().tuning().cookieLength();
+        return cookie.substring(0, Math.min(cookie.length(), maxLength));
     }
 
     private static @Nullable String find(

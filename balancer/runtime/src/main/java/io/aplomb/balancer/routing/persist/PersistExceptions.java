@@ -11,7 +11,7 @@ public final class PersistExceptions {
     private PersistExceptions() {}
 
     /** Applies the first rule whose condition matches. Called once the backend is selected. */
-    public static void note(BackendRuntime backend, Stream stream) {
+    public static void apply(BackendRuntime backend, Stream stream) {
         for (PersistRule rule : backend.part().persistRules()) {
             if (rule.condition().holds(stream)) {
                 switch (rule.kind()) {

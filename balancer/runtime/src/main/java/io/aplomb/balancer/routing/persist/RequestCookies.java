@@ -31,7 +31,7 @@ public final class RequestCookies {
         boolean found = cookies.findInRequest(request, name);
         while (found) {
             String value = cookies.value(request);
-            judge(value, config, backend, stream);
+            evaluate(value, config, backend, stream);
             if (config.mode() == Mode.INSERT && config.indirect()) {
                 int field = cookies.fieldIndex();
                 cookies.removeFromRequest(request);
@@ -47,7 +47,7 @@ public final class RequestCookies {
         }
     }
 
-    private static void judge(
+    private static void evaluate(
             String value, CookiePersistence config, BackendRuntime backend, Stream stream) {
         String serverName = serverName(value, config);
         boolean tooOld = config.mode() != Mode.PREFIX && readDates(value, config, stream);
@@ -89,12 +89,12 @@ public final class RequestCookies {
         long firstSeen = second < 0 ? 0 : CookieDates.decode(value, second + 1);
         long now = stream.wallClockUs() / US_PER_SECOND;
         boolean tooOld = false;
-        if (config.maxIdleMs() > 0 && outside(now - lastSeen, lastSeen, config.maxIdleMs())) {
+        if (config.maxIdleMs() > 0 && isOutOfRange(now - lastSeen, lastSeen, config.maxIdleMs())) {
             stream.termination().requestCookie(RequestCookie.EXPIRED);
             lastSeen = 0;
             tooOld = true;
         }
-        if (config.maxLifeMs() > 0 && outside(now - firstSeen, firstSeen, config.maxLifeMs())) {
+        if (config.maxLifeMs() > 0 && isOutOfRange(now - firstSeen, firstSeen, config.maxLifeMs())) {
             stream.termination().requestCookie(RequestCookie.OLD);
             firstSeen = 0;
             tooOld = true;
@@ -104,7 +104,7 @@ public final class RequestCookies {
     }
 
     /** Returns whether a date is too old or in the future, allowing for the encoding rounding up by 3 s. */
-    private static boolean outside(long ageSeconds, long date, long limitMs) {
+    private static boolean isOutOfRange(long ageSeconds, long date, long limitMs) {
         return date != 0 && (ageSeconds < -3 || ageSeconds > limitMs / MS_PER_SECOND);
     }
 }

@@ -35,9 +35,9 @@ public final class ResponseCookies {
         }
         byte[] name = Cookies.name(config.name());
         // Count from the end, which is unaffected by removing a field.
-        int left = response.fieldCount();
-        while (cookies.findInResponse(response, name, response.fieldCount() - left)) {
-            left = response.fieldCount() - cookies.fieldIndex() - 1;
+        int remaining = response.fieldCount();
+        while (cookies.findInResponse(response, name, response.fieldCount() - remaining)) {
+            remaining = response.fieldCount() - cookies.fieldIndex() - 1;
             if (!manageFound(cookies, response, config, stream)) {
                 return false;
             }
@@ -47,7 +47,7 @@ public final class ResponseCookies {
 
     private static boolean manageFound(
             Cookies cookies, HttpHead response, CookiePersistence config, Stream stream) {
-        ServerRuntime server = known(stream);
+        ServerRuntime server = persistableServer(stream);
         if (config.preserve()) {
             stream.termination().responseCookie(ResponseCookie.PROVIDED);
             return true;
@@ -75,8 +75,8 @@ public final class ResponseCookies {
     /** Adds the cookie in {@code insert} mode. Returns false if the head has no space for it. */
     public static boolean insert(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
-        ServerRuntime server = known(stream);
-        if (config == null || server == null || !wanted(config, stream)) {
+        ServerRuntime server = persistableServer(stream);
+        if (config == null || server == null || !shouldInsert(config, stream)) {
             return true;
         }
         String name = ServerCookie.of(server);
@@ -95,12 +95,12 @@ public final class ResponseCookies {
     }
 
     /** Returns the stream's server if clients can be bound to it, otherwise null. */
-    private static @Nullable ServerRuntime known(Stream stream) {
+    private static @Nullable ServerRuntime persistableServer(Stream stream) {
         ServerRuntime server = stream.serverRuntime();
-        return server == null || server.config().isNobody() ? null : server;
+        return server == null || server.config().isPlaceholder() ? null : server;
     }
 
-    private static boolean wanted(CookiePersistence config, Stream stream) {
+    private static boolean shouldInsert(CookiePersistence config, Stream stream) {
         if (config.mode() != Mode.INSERT || stream.persistence().isIgnored()) {
             return false;
         }
@@ -158,7 +158,7 @@ public final class ResponseCookies {
 
     /** Returns whether persistence, rather than load balancing, selected the server. */
     private static boolean isDirect(Stream stream) {
-        ServerRuntime server = known(stream);
+        ServerRuntime server = persistableServer(stream);
         return server != null && server == stream.persistence().preferred();
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.routing.persist;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.base.hash.XxHash;
@@ -44,7 +44,7 @@ public final class ServerCookie {
         }
         // The key holds raw bytes if it came from a file, and decoded text if it came from the
         // runtime socket.
-        byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
+        byte[] keyBytes = ByteStrings.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
         byte[] addressBytes = address.toBytes();
         ByteBuffer input =
                 ByteBuffer.allocate(keyBytes.length + addressBytes.length + Integer.BYTES)

@@ -24,7 +24,7 @@ public final class StickRules {
             if (rule.kind() == StickRule.Kind.STORE_RESPONSE || !applies(rule, stream)) {
                 continue;
             }
-            TrackingTable table = stream.world().table(rule.table());
+            TrackingTable table = stream.environment().table(rule.table());
             Value key = table == null ? null : rule.key().evaluate(stream);
             if (table == null || key == null) {
                 continue;
@@ -43,14 +43,14 @@ public final class StickRules {
         if (server == null) {
             return;
         }
-        if (server.config().staysOutOfTables()) {
+        if (server.config().nonStick()) {
             stream.persistence().pendingStores().clear();
             return;
         }
         storePending(server, stream);
         for (StickRule rule : backend.part().stickRules()) {
             if (rule.kind() == StickRule.Kind.STORE_RESPONSE && applies(rule, stream)) {
-                TrackingTable table = stream.world().table(rule.table());
+                TrackingTable table = stream.environment().table(rule.table());
                 Value key = table == null ? null : rule.key().evaluate(stream);
                 if (table != null && key != null) {
                     stream.persistence().storeLater(table, key);
@@ -82,7 +82,7 @@ public final class StickRules {
     private static void match(
             TrackingTable table, Value key, BackendRuntime backend, Stream stream) {
         TableEntry entry = table.lookup(key);
-        ServerRuntime server = entry == null ? null : remembered(table, entry, backend);
+        ServerRuntime server = entry == null ? null : storedServer(table, entry, backend);
         if (server == null) {
             return;
         }
@@ -90,7 +90,7 @@ public final class StickRules {
     }
 
     /** Returns the entry's server by its key, which survives configuration changes, or else by its id. */
-    private static @Nullable ServerRuntime remembered(
+    private static @Nullable ServerRuntime storedServer(
             TrackingTable table, TableEntry entry, BackendRuntime backend) {
         String name = table.serverName(entry);
         ServerRuntime named = name == null ? null : byKey(name, table, backend);

@@ -24,9 +24,9 @@ public enum ErrorKind {
     /** The request's body is longer than {@code set-max-body} allows. */
     BODY_TOO_LARGE(413, Cause.PROXY, Phase.REQUEST, Side.CLIENT),
     /** The backend's circuit breaker refuses the request. */
-    CIRCUIT_OPEN(503, Cause.PROXY, Phase.CONNECT, Side.NOBODY),
+    CIRCUIT_OPEN(503, Cause.PROXY, Phase.CONNECT, Side.NONE),
     /** No backend for the request. */
-    NO_BACKEND(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.NOBODY),
+    NO_BACKEND(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.NONE),
     /** The backend has no usable server. */
     NO_SERVER(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.CONNECT),
     /** The request waited in a queue longer than {@code timeout queue}. */
@@ -64,11 +64,11 @@ public enum ErrorKind {
     /** The server sent no data for {@code timeout server}. */
     SERVER_TIMEOUT(-1, Cause.SERVER_TIMEOUT, Phase.DATA, Side.SERVER_GONE),
     /** {@code on-marked-down shutdown-sessions}. */
-    SERVER_WENT_DOWN(-1, Cause.DOWN, Phase.NONE, Side.NOBODY),
+    SERVER_WENT_DOWN(-1, Cause.DOWN, Phase.NONE, Side.NONE),
     /** {@code on-marked-up shutdown-backup-sessions}. */
-    SERVER_CAME_UP(-1, Cause.UP, Phase.NONE, Side.NOBODY),
+    SERVER_CAME_UP(-1, Cause.UP, Phase.NONE, Side.NONE),
     /** {@code shutdown session}. */
-    KILLED(-1, Cause.KILLED, Phase.NONE, Side.NOBODY),
+    KILLED(-1, Cause.KILLED, Phase.NONE, Side.NONE),
     /** The path is not a valid script name for a FastCGI application. */
     NO_SCRIPT(500, Cause.INTERNAL, Phase.HEADERS, Side.PROXY),
     /** A bug or a limit of the proxy itself. */
@@ -87,7 +87,7 @@ public enum ErrorKind {
         SERVER,
         SERVER_GONE,
         PROXY,
-        NOBODY
+        NONE
     }
 
     ErrorKind(int status, Cause cause, Phase phase, Side side) {
@@ -123,7 +123,7 @@ public enum ErrorKind {
                 stream.tables().count(TableDataType.HTTP_FAIL_CNT, 1);
                 ServerRuntime server = stream.serverRuntime();
                 if (server != null) {
-                    server.observer().answerFailed(observed());
+                    server.observer().responseFailed(observed());
                 }
             }
             case SERVER_GONE -> {
@@ -134,14 +134,14 @@ public enum ErrorKind {
                 stream.countServer(Counter.SERVER_ABORTS);
             }
             case PROXY -> stream.count(Counter.INTERNAL_ERRORS);
-            case NOBODY -> {}
+            case NONE -> {}
         }
     }
 
     /** Records the termination state of a stream that is ended externally, in the given phase. */
-    public void recordAt(Phase where, Stream stream) {
-        stream.termination().end(cause, where);
-        if (where == Phase.HEADERS) {
+    public void recordAt(Phase currentPhase, Stream stream) {
+        stream.termination().end(cause, currentPhase);
+        if (currentPhase == Phase.HEADERS) {
             countResponseError(stream);
         }
     }
@@ -152,7 +152,7 @@ public enum ErrorKind {
     }
 
     /** Calls {@link #record} and builds the error response. Use only if no response has been started. */
-    public PreparedReply answer(Stream stream, boolean mayKeep) {
+    public PreparedReply recordAndReply(Stream stream, boolean mayKeep) {
         record(stream);
         return status < 0 || stream.requestHead() == null
                 ? Replies.beforeRequest(status, stream)

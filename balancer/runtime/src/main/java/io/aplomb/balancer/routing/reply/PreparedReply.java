@@ -3,10 +3,10 @@ package io.aplomb.balancer.routing.reply;
 /** Encoded, locally generated response. @param bytes the head and body, or empty to close silently; must not be modified @param status the status to log, or -1 if nothing is sent @param close whether the client connection closes afterwards */
 public record PreparedReply(byte[] bytes, int status, boolean close) {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /** Closes the connection without sending anything. */
-    public static final PreparedReply SILENCE = new PreparedReply(NOTHING, -1, true);
+    public static final PreparedReply SILENT_CLOSE = new PreparedReply(EMPTY, -1, true);
 
     /** Returns the size of the head, including the empty line. */
     public int headBytes() {

@@ -43,8 +43,8 @@ public record RawMessage(
         if (lineEnd < 0 || !text.startsWith("HTTP/1.")) {
             throw new InvalidMessageException("it does not begin with a status line");
         }
-        String[] words = withoutReturn(text.substring(0, lineEnd)).split(" ", 3);
-        if (words.length < 2 || !words[1].matches("[1-5][0-9]{2}")) {
+        String[] statusLineParts = withoutReturn(text.substring(0, lineEnd)).split(" ", 3);
+        if (statusLineParts.length < 2 || !statusLineParts[1].matches("[1-5][0-9]{2}")) {
             throw new InvalidMessageException("its status line has no status of three digits");
         }
         List<Field> fields = new ArrayList<>();
@@ -61,10 +61,10 @@ public record RawMessage(
             }
             fields.add(field(line));
         }
-        return assemble(words, fields, Bytes.of(text.substring(at).getBytes(ISO_8859_1)));
+        return assemble(statusLineParts, fields, Bytes.of(text.substring(at).getBytes(ISO_8859_1)));
     }
 
-    private static RawMessage assemble(String[] words, List<Field> fields, Bytes body)
+    private static RawMessage assemble(String[] statusLineParts, List<Field> fields, Bytes body)
             throws InvalidMessageException {
         boolean close = false;
         boolean hasLength = false;
@@ -83,9 +83,9 @@ public record RawMessage(
             }
         }
         return new RawMessage(
-                words[0].endsWith("0") ? 0 : 1,
-                Integer.parseInt(words[1]),
-                words.length > 2 ? words[2] : "",
+                statusLineParts[0].endsWith("0") ? 0 : 1,
+                Integer.parseInt(statusLineParts[1]),
+                statusLineParts.length > 2 ? statusLineParts[2] : "",
                 kept,
                 body,
                 hasLength,

@@ -27,7 +27,7 @@ public final class Replies {
         return switch (verdict) {
             case Verdict.Deny(var reply) -> reply(reply, stream, mayKeep);
             case Verdict.Tarpit(var reply) -> reply(reply, stream, mayKeep);
-            case Verdict.Answer(var reply) -> reply(reply, stream, mayKeep);
+            case Verdict.Return(var reply) -> reply(reply, stream, mayKeep);
             case Verdict.Redirect(var redirect, var location) ->
                     redirect(redirect, location, stream, mayKeep);
             case Verdict.ServerRedirect(var location) -> serverRedirect(location, stream);
@@ -36,7 +36,7 @@ public final class Replies {
             case Verdict.Monitor(boolean fail) -> error(fail ? 503 : 200, stream, mayKeep);
             case Verdict.Plain plain -> plain(plain, stream, mayKeep);
             case Verdict.WaitForBody _, Verdict.Statistics _, Verdict.Metrics _, Verdict.Cached _ ->
-                    throw notOurs(verdict);
+                    throw noLocalResponse(verdict);
         };
     }
 
@@ -44,12 +44,12 @@ public final class Replies {
         return switch (verdict) {
             case MALFORMED -> error(400, stream, mayKeep);
             case FAILED -> error(500, stream, mayKeep);
-            case CLOSE, DROP -> PreparedReply.SILENCE;
-            case CONTINUE, ALLOW, PAUSE -> throw notOurs(verdict);
+            case CLOSE, DROP -> PreparedReply.SILENT_CLOSE;
+            case CONTINUE, ALLOW, PAUSE -> throw noLocalResponse(verdict);
         };
     }
 
-    private static IllegalArgumentException notOurs(Verdict verdict) {
+    private static IllegalArgumentException noLocalResponse(Verdict verdict) {
         return new IllegalArgumentException("verdict has no local response: " + verdict);
     }
 
@@ -59,19 +59,19 @@ public final class Replies {
         return switch (configured) {
             case null -> {
                 builtIn(status, stream);
-                yield Wire.finish(stream, bodyOf(status), mayKeep);
+                yield ReplyEncoder.finish(stream, bodyOf(status), mayKeep);
             }
             case ErrorReply.Raw(Bytes message) ->
                     message.length() == 0
                             ? new PreparedReply(NO_BODY, status, true)
                             : raw(message, status, stream, mayKeep);
             case ErrorReply.Location(int code, String url) -> {
-                HttpHead head = begin(stream, code, code == 303 ? "See Other" : "Found");
+                HttpHead head = startHead(stream, code, code == 303 ? "See Other" : "Found");
                 add(head, "cache-control", "no-cache");
                 add(head, "content-length", "0");
                 add(head, "location", url);
-                stream.figures().status(status);
-                yield Wire.finish(stream, NO_BODY, mayKeep).loggedAs(code, status);
+                stream.metrics().status(status);
+                yield ReplyEncoder.finish(stream, NO_BODY, mayKeep).loggedAs(code, status);
             }
             case ErrorReply.Computed(var reply) -> reply(reply, stream, mayKeep);
         };
@@ -84,16 +84,16 @@ public final class Replies {
             return new PreparedReply(message.toArray(), status, true);
         }
         BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
-        return error == null ? PreparedReply.SILENCE : new PreparedReply(error.raw(), status, true);
+        return error == null ? PreparedReply.SILENT_CLOSE : new PreparedReply(error.raw(), status, true);
     }
 
     /** Returns the response of a built-in service, such as the statistics page. */
     public static PreparedReply service(
             int status, Map<String, String> fields, byte[] body, Stream stream, boolean mayKeep) {
-        HttpHead head = begin(stream, status, StatusText.of(status));
+        HttpHead head = startHead(stream, status, StatusText.of(status));
         add(head, "content-length", Integer.toString(body.length));
         fields.forEach((name, value) -> add(head, name, value));
-        return Wire.finish(stream, body, mayKeep);
+        return ReplyEncoder.finish(stream, body, mayKeep);
     }
 
     private static @Nullable ErrorReply configured(int status, Stream stream) {
@@ -104,7 +104,7 @@ public final class Replies {
     }
 
     private static PreparedReply reply(Reply reply, Stream stream, boolean mayKeep) {
-        stream.figures().status(reply.status()); // for %ST in its body and fields
+        stream.metrics().status(reply.status()); // for %ST in its body and fields
         byte[] body;
         switch (reply.body()) {
             case Reply.Body.DefaultErrors _ -> {
@@ -117,12 +117,12 @@ public final class Replies {
             }
             case Reply.Body.Empty _ -> body = NO_BODY;
             case Reply.Body.Fixed(Bytes bytes) -> body = bytes.toArray();
-            case Reply.Body.Computed(var format) -> body = Wire.render(format, stream);
+            case Reply.Body.Computed(var format) -> body = ReplyEncoder.render(format, stream);
         }
         // Render before this response replaces the message that the formats may read.
         List<String> values =
                 reply.fields().stream().map(field -> field.value().render(stream)).toList();
-        HttpHead head = begin(stream, reply.status(), StatusText.of(reply.status()));
+        HttpHead head = startHead(stream, reply.status(), StatusText.of(reply.status()));
         for (int i = 0; i < values.size(); i++) {
             if (!values.get(i).isEmpty()) {
                 add(head, reply.fields().get(i).name(), values.get(i));
@@ -138,12 +138,12 @@ public final class Replies {
         if (contentType != null && body.length > 0) {
             head.set(ConfiguredNames.field("content-type"), contentType);
         }
-        return Wire.finish(stream, body, mayKeep);
+        return ReplyEncoder.finish(stream, body, mayKeep);
     }
 
     private static PreparedReply redirect(
             HttpAction.Redirect redirect, String location, Stream stream, boolean mayKeep) {
-        HttpHead head = begin(stream, redirect.code(), reason(redirect.code()));
+        HttpHead head = startHead(stream, redirect.code(), reason(redirect.code()));
         add(head, "content-length", "0");
         add(head, "location", location);
         switch (redirect.code()) {
@@ -156,7 +156,7 @@ public final class Replies {
         if (cookie != null) {
             add(head, "set-cookie", cookie);
         }
-        return Wire.finish(stream, NO_BODY, mayKeep && !hasBody(stream.requestHead()));
+        return ReplyEncoder.finish(stream, NO_BODY, mayKeep && !hasBody(stream.requestHead()));
     }
 
     /** Returns whether the request has a body. HAProxy closes after redirecting such a request, even if the body was read. */
@@ -165,11 +165,11 @@ public final class Replies {
     }
 
     private static PreparedReply serverRedirect(String location, Stream stream) {
-        HttpHead head = begin(stream, 302, "Found");
+        HttpHead head = startHead(stream, 302, "Found");
         add(head, "cache-control", "no-cache");
         add(head, "content-length", "0");
         add(head, "location", location);
-        return Wire.finish(stream, NO_BODY, false);
+        return ReplyEncoder.finish(stream, NO_BODY, false);
     }
 
     private static PreparedReply authenticate(
@@ -188,7 +188,7 @@ public final class Replies {
     private static void builtIn(int status, Stream stream) {
         BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
         String reason = error == null ? StatusText.of(status) : error.reason();
-        HttpHead head = begin(stream, status, reason);
+        HttpHead head = startHead(stream, status, reason);
         add(head, "content-length", Integer.toString(bodyOf(status).length));
         add(head, "cache-control", "no-cache");
         add(head, "content-type", "text/html");
@@ -205,18 +205,18 @@ public final class Replies {
 
     private static PreparedReply raw(Bytes message, int status, Stream stream, boolean mayKeep) {
         RawMessage raw = RawMessage.ofChecked(message);
-        HttpHead head = stream.beginOwnResponse();
+        HttpHead head = stream.startLocalResponse();
         head.startResponse(raw.minorVersion(), raw.status(), raw.reason());
-        stream.figures().status(status);
+        stream.metrics().status(status);
         raw.fields().forEach(field -> add(head, field.name(), field.value()));
-        return Wire.finish(stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
+        return ReplyEncoder.finish(stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
                 .loggedAs(raw.status(), status);
     }
 
-    private static HttpHead begin(Stream stream, int status, String reason) {
-        HttpHead head = stream.beginOwnResponse();
+    private static HttpHead startHead(Stream stream, int status, String reason) {
+        HttpHead head = stream.startLocalResponse();
         head.startResponse(1, status, reason);
-        stream.figures().status(status);
+        stream.metrics().status(status);
         return head;
     }
 

@@ -11,7 +11,7 @@ public final class AbandonedSearches {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedSearches.class);
 
     /** Minimum interval between warnings, because clients trigger them and must not be able to fill a disk. */
-    private static final long PAUSE_MS = 10_000;
+    private static final long LOG_INTERVAL_MS = 10_000;
 
     private final LongSupplier nowMs;
     private final Consumer<String> syslog;
@@ -25,11 +25,11 @@ public final class AbandonedSearches {
     }
 
     /** Records that a search with this expression was aborted. */
-    public void note(String regex) {
+    public void record(String regex) {
         long count = total.incrementAndGet();
         long now = nowMs.getAsLong();
         long until = silentUntilMs.get();
-        if (now >= until && silentUntilMs.compareAndSet(until, now + PAUSE_MS)) {
+        if (now >= until && silentUntilMs.compareAndSet(until, now + LOG_INTERVAL_MS)) {
             String line =
                     "Regex '%s' reached its match limit and counts as no match (%d in all)."
                             .formatted(regex, count);

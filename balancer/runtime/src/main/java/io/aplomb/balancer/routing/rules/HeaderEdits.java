@@ -20,14 +20,14 @@ final class HeaderEdits {
 
     private HeaderEdits() {}
 
-    static boolean add(HttpHead head, HttpAction.AddHeader action, Scratch scratch) {
-        return head.add(ConfiguredNames.field(action.name()), scratch.render(action.value()))
-                && followed(head, action.name());
+    static boolean add(HttpHead head, HttpAction.AddHeader action, FormatRenderer renderer) {
+        return head.add(ConfiguredNames.field(action.name()), renderer.render(action.value()))
+                && syncAuthority(head, action.name());
     }
 
-    static boolean set(HttpHead head, HttpAction.SetHeader action, Scratch scratch) {
-        return head.set(ConfiguredNames.field(action.name()), scratch.render(action.value()))
-                && followed(head, action.name());
+    static boolean set(HttpHead head, HttpAction.SetHeader action, FormatRenderer renderer) {
+        return head.set(ConfiguredNames.field(action.name()), renderer.render(action.value()))
+                && syncAuthority(head, action.name());
     }
 
     static void delete(HttpHead head, DeleteHeader action) {
@@ -43,53 +43,53 @@ final class HeaderEdits {
     }
 
     private static boolean nameMatches(String name, DeleteHeader action) {
-        String wanted = action.name().toLowerCase(Locale.ROOT);
+        String expected = action.name().toLowerCase(Locale.ROOT);
         Pattern pattern = action.pattern();
         return switch (action.match()) {
-            case STR -> name.equals(wanted);
-            case BEG -> name.startsWith(wanted);
-            case END -> name.endsWith(wanted);
-            case SUB -> name.contains(wanted);
+            case STR -> name.equals(expected);
+            case BEG -> name.startsWith(expected);
+            case END -> name.endsWith(expected);
+            case SUB -> name.contains(expected);
             case REG -> pattern != null && Regexes.search(pattern, name) != null;
         };
     }
 
-    static boolean replace(HttpHead head, ReplaceHeader action, Scratch scratch) {
+    static boolean replace(HttpHead head, ReplaceHeader action, FormatRenderer renderer) {
         FieldName name = ConfiguredNames.field(action.name());
         for (int i = head.indexOf(name); i >= 0; i = head.indexOf(name, i + 1)) {
             String value = head.value(i);
             String edited =
                     action.eachValue()
-                            ? replaceEach(value, action, scratch)
-                            : replaceWhole(value, action, scratch);
+                            ? replaceEach(value, action, renderer)
+                            : replaceWhole(value, action, renderer);
             if (!edited.equals(value) && !head.setValueAt(i, edited)) {
                 return false;
             }
         }
-        return followed(head, action.name());
+        return syncAuthority(head, action.name());
     }
 
-    private static boolean followed(HttpHead head, String name) {
-        return !name.equalsIgnoreCase("host") || Authority.followHost(head);
+    private static boolean syncAuthority(HttpHead head, String name) {
+        return !name.equalsIgnoreCase("host") || Authority.syncWithHost(head);
     }
 
     /** Replaces the whole value if the pattern matches anywhere in its trimmed text. */
-    private static String replaceWhole(String value, ReplaceHeader action, Scratch scratch) {
+    private static String replaceWhole(String value, ReplaceHeader action, FormatRenderer renderer) {
         Matcher matcher = Regexes.search(action.pattern(), value.trim());
         return matcher != null
-                ? Replacement.expand(matcher, scratch.render(action.replacement()))
+                ? Replacement.expand(matcher, renderer.render(action.replacement()))
                 : value;
     }
 
     /** Replaces each matching list element, including its surrounding whitespace, as HAProxy does. */
-    private static String replaceEach(String value, ReplaceHeader action, Scratch scratch) {
+    private static String replaceEach(String value, ReplaceHeader action, FormatRenderer renderer) {
         StringJoiner out = new StringJoiner(",");
         for (String raw : ListValue.elements(value)) {
             String element = raw.strip();
             Matcher matcher = Regexes.search(action.pattern(), element);
             out.add(
                     matcher != null
-                            ? Replacement.expand(matcher, scratch.render(action.replacement()))
+                            ? Replacement.expand(matcher, renderer.render(action.replacement()))
                             : raw);
         }
         return out.toString();

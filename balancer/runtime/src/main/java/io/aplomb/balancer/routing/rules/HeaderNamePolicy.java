@@ -25,10 +25,10 @@ final class HeaderNamePolicy {
     }
 
     private static boolean isPlain(HttpHead head, int index) {
-        byte[] octets = head.array();
+        byte[] bytes = head.array();
         int start = head.nameOffset(index);
         for (int i = start; i < start + head.nameLength(index); i++) {
-            int c = octets[i];
+            int c = bytes[i];
             boolean plain =
                     (c >= 'a' && c <= 'z')
                             || (c >= 'A' && c <= 'Z')

@@ -52,7 +52,7 @@ public final class HttpRules {
         if (!state.waitsIn(rules)) {
             state.strict(true);
         }
-        Scratch scratch = new Scratch(stream);
+        FormatRenderer renderer = new FormatRenderer(stream);
         for (int i = state.startOf(rules); i < rules.size(); i++) {
             Rule<HttpAction> rule = rules.get(i);
             boolean resumed = state.resumes(rules, i);
@@ -74,7 +74,7 @@ public final class HttpRules {
                                 waiting(!resumed && SideEffects.lookUp(stream, lookup));
                         case HttpAction.Pause pause ->
                                 waiting(!resumed && SideEffects.pause(stream, pause));
-                        default -> act(rule.action(), proxy, stream, head, message, scratch);
+                        default -> act(rule.action(), proxy, stream, head, message, renderer);
                     };
             if (verdict instanceof Verdict.WaitForBody || verdict.equals(Verdict.Plain.PAUSE)) {
                 state.waitAt(rules, i);
@@ -109,7 +109,7 @@ public final class HttpRules {
             Stream stream,
             HttpHead head,
             Message message,
-            Scratch scratch) {
+            FormatRenderer renderer) {
         return switch (action) {
             case HttpAction.Allow _ -> Verdict.Plain.ALLOW;
             case HttpAction.Deny(var reply) -> new Verdict.Deny(reply);
@@ -117,30 +117,30 @@ public final class HttpRules {
             case HttpAction.Reject _ -> Verdict.Plain.CLOSE;
             case HttpAction.SilentDrop _ -> Verdict.Plain.DROP;
             case HttpAction.Authenticate(var realm) -> new Verdict.Authenticate(realm, proxy);
-            case HttpAction.Return(var reply) -> new Verdict.Answer(reply);
+            case HttpAction.Return(var reply) -> new Verdict.Return(reply);
             case HttpAction.Redirect redirect -> redirect(redirect, stream);
             case HttpAction.PrometheusExporter _, HttpAction.StubStatus _ -> {
-                stream.figures().metrics();
+                stream.metrics().servedByExporter();
                 yield new Verdict.Metrics(action instanceof HttpAction.StubStatus);
             }
-            case HttpAction.AddHeader add -> rewritten(HeaderEdits.add(head, add, scratch), stream);
+            case HttpAction.AddHeader add -> rewritten(HeaderEdits.add(head, add, renderer), stream);
             case HttpAction.EarlyHint(var name, var value) ->
                     rewritten(
-                            stream.ruleState().earlyHints().add(name, scratch.render(value)),
+                            stream.ruleState().earlyHints().add(name, renderer.render(value)),
                             stream);
-            case HttpAction.SetHeader set -> rewritten(HeaderEdits.set(head, set, scratch), stream);
+            case HttpAction.SetHeader set -> rewritten(HeaderEdits.set(head, set, renderer), stream);
             case HttpAction.ReplaceHeader replace ->
-                    rewritten(HeaderEdits.replace(head, replace, scratch), stream);
+                    rewritten(HeaderEdits.replace(head, replace, renderer), stream);
             case HttpAction.ReplaceTarget replace ->
-                    rewritten(TargetEdits.replace(head, replace, scratch), stream);
+                    rewritten(TargetEdits.replace(head, replace, renderer), stream);
             case HttpAction.SetTarget(var part, var value) ->
-                    rewritten(TargetEdits.set(head, part, scratch.render(value), stream), stream);
+                    rewritten(TargetEdits.set(head, part, renderer.render(value), stream), stream);
             case HttpAction.NormalizeUri normalize -> {
                 Boolean done = NormalizedTarget.set(head, normalize);
                 yield done == null ? Verdict.Plain.MALFORMED : rewritten(done, stream);
             }
             case HttpAction.SetMethod(var value) ->
-                    rewritten(head.setMethod(scratch.render(value)), stream);
+                    rewritten(head.setMethod(renderer.render(value)), stream);
             case HttpAction.SetStatus(int status, var reason) ->
                     setStatus(
                             head, status, reason == null ? StatusText.of(status) : reason, stream);
@@ -150,7 +150,7 @@ public final class HttpRules {
 
     private static Verdict setStatus(HttpHead head, int status, String reason, Stream stream) {
         boolean done = head.setStatus(status, reason);
-        stream.figures().status(head.status());
+        stream.metrics().status(head.status());
         return rewritten(done, stream);
     }
 

@@ -14,8 +14,8 @@ final class Redirects {
 
     /** Returns the Location, or null if it is empty and the rule has {@code ignore-empty}. */
     static @Nullable String location(Redirect redirect, Stream stream) {
-        Scratch scratch = new Scratch(stream);
-        String target = scratch.render(redirect.target());
+        FormatRenderer renderer = new FormatRenderer(stream);
+        String target = renderer.render(redirect.target());
         if (target.isEmpty()
                 && redirect.ignoreEmpty()
                 && redirect.kind() == Redirect.Kind.LOCATION) {

@@ -59,13 +59,13 @@ public final class RequestPhases {
     /** Runs the frontend phase. */
     public static Verdict frontend(Stream stream) {
         Proxy proxy = stream.frontendConfig();
-        if (stream.ruleState().begin()) {
-            Verdict monitor = begin(stream);
-            if (!monitor.goesOn()) {
-                return ended(monitor, stream);
+        if (stream.ruleState().markStarted()) {
+            Verdict monitor = monitorOrCapture(stream);
+            if (!monitor.continues()) {
+                return recordVerdict(monitor, stream);
             }
         }
-        return ended(common(proxy, stream), stream);
+        return recordVerdict(runProxyRules(proxy, stream), stream);
     }
 
     /** Returns the backend for an HTTP request or TCP session, or null if there is none (see {@link io.aplomb.balancer.routing.reply.ErrorKind#NO_BACKEND}). */
@@ -74,7 +74,7 @@ public final class RequestPhases {
         for (UseBackend rule : part.useBackends()) {
             Condition condition = rule.condition();
             if (condition == null || condition.holds(stream)) {
-                String name = new Scratch(stream).render(rule.backendName());
+                String name = new FormatRenderer(stream).render(rule.backendName());
                 BackendRuntime backend = stream.proxies().backend(name);
                 if (backend != null && !backend.isPublished()) {
                     continue;
@@ -99,11 +99,11 @@ public final class RequestPhases {
     public static Verdict backend(Stream stream) {
         BackendRuntime backend = stream.backendRuntime();
         if (backend != null) {
-            PersistExceptions.note(backend, stream);
+            PersistExceptions.apply(backend, stream);
         }
         return stream.isOwnBackend()
                 ? Verdict.Plain.CONTINUE
-                : ended(common(stream.backendConfig(), stream), stream);
+                : recordVerdict(runProxyRules(stream.backendConfig(), stream), stream);
     }
 
     /** Applies the final request edits and the persistence rules. */
@@ -120,12 +120,12 @@ public final class RequestPhases {
         boolean done = addUniqueId(request, stream) && AddressHeaders.add(request, stream);
         StickRules.onRequest(backend, stream);
 
-        return done ? Verdict.Plain.CONTINUE : ended(Verdict.Plain.FAILED, stream);
+        return done ? Verdict.Plain.CONTINUE : recordVerdict(Verdict.Plain.FAILED, stream);
     }
 
     /** Applies the persistence rules to a TCP session that the content rules have accepted. */
     public static void beforeTcpServer(BackendRuntime backend, Stream stream) {
-        PersistExceptions.note(backend, stream);
+        PersistExceptions.apply(backend, stream);
         useServer(backend, stream);
         RdpCookies.examine(backend, stream);
         StickRules.onRequest(backend, stream);
@@ -137,13 +137,13 @@ public final class RequestPhases {
             if (condition != null && !condition.holds(stream)) {
                 continue;
             }
-            ServerRuntime server = backend.server(new Scratch(stream).render(rule.serverName()));
+            ServerRuntime server = backend.server(new FormatRenderer(stream).render(rule.serverName()));
             if (server == null) {
                 // A computed name without a server falls back to balancing.
                 return;
             }
             boolean evenIfDown = PersistExceptions.evenIfDown(backend, stream);
-            if (server.takesItsOwn() || evenIfDown) {
+            if (server.acceptsPersistentClients() || evenIfDown) {
                 stream.persistence().prefer(server, evenIfDown);
                 return;
             }
@@ -166,7 +166,7 @@ public final class RequestPhases {
         };
     }
 
-    private static Verdict begin(Stream stream) {
+    private static Verdict monitorOrCapture(Stream stream) {
         HttpHead request = stream.requestHead();
         Proxy.FrontendPart part = stream.frontendRuntime().part();
         if (request == null) {
@@ -186,7 +186,7 @@ public final class RequestPhases {
     /** Returns the frontend's monitor if the request matches {@code monitor-uri}, otherwise null. */
     public static @Nullable Monitor monitorOf(Stream stream) {
         Monitor monitor = stream.frontendRuntime().part().monitor();
-        return monitor != null && local(stream.requestBuffer(), monitor.uri()).equals(monitor.uri())
+        return monitor != null && comparableTarget(stream.requestBuffer(), monitor.uri()).equals(monitor.uri())
                 ? monitor
                 : null;
     }
@@ -211,9 +211,9 @@ public final class RequestPhases {
         return found;
     }
 
-    private static Verdict common(Proxy proxy, Stream stream) {
+    private static Verdict runProxyRules(Proxy proxy, Stream stream) {
         Verdict verdict = HttpRules.runRequest(proxy.rules().httpRequest(), proxy, stream);
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return verdict;
         }
         StatsPage stats = proxy.stats();
@@ -226,37 +226,37 @@ public final class RequestPhases {
         }
         if (stats.enabled()
                 && request != null
-                && local(request, stats.uri()).startsWith(stats.uri())
-                && isForPages(request.methodToken())) {
+                && comparableTarget(request, stats.uri()).startsWith(stats.uri())
+                && isStatsMethod(request.methodToken())) {
             return statistics(stats, request, proxy, stream);
         }
         return redirect(proxy.rules().redirects(), stream);
     }
 
     /** Returns the target for comparison with a URI, without scheme and host unless that URI has them. */
-    private static String local(HttpHead request, String uri) {
+    private static String comparableTarget(HttpHead request, String uri) {
         return uri.startsWith("/") ? request.pathAndQuery() : request.target();
     }
 
     /** Returns whether the statistics page handles this method. Other methods are forwarded to the servers. */
-    private static boolean isForPages(HttpMethod method) {
+    private static boolean isStatsMethod(HttpMethod method) {
         return method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.POST;
     }
 
     /** Authorizes access to the statistics page. Accounts apply only if no rule of the page decides (manual 4.2 "stats auth"). */
     private static Verdict statistics(
             StatsPage stats, HttpHead request, Proxy proxy, Stream stream) {
-        stream.figures().statistics();
+        stream.metrics().servedByStatistics();
         Verdict access = HttpRules.runRequest(stats.access(), proxy, stream);
         if (access instanceof Verdict.Authenticate(var named, var _) && named == null) {
             return new Verdict.Authenticate(DEFAULT_REALM, proxy);
         }
-        if (!access.goesOn()) {
+        if (!access.continues()) {
             return access;
         }
         boolean allowed =
                 access.equals(Verdict.Plain.ALLOW)
-                        || StatsAccounts.open(stats, request.firstValue(FieldName.AUTHORIZATION));
+                        || StatsAccounts.isAuthorized(stats, request.firstValue(FieldName.AUTHORIZATION));
         String realm = stats.realm() == null ? DEFAULT_REALM : stats.realm();
         if (!allowed) {
             return new Verdict.Authenticate(realm, proxy);
@@ -289,9 +289,9 @@ public final class RequestPhases {
     }
 
     /** Records the termination state and counters of a final verdict. Other verdicts change nothing. */
-    private static Verdict ended(Verdict verdict, Stream stream) {
+    private static Verdict recordVerdict(Verdict verdict, Stream stream) {
         switch (verdict) {
-            case Verdict.Plain plain -> endedPlainly(plain, stream);
+            case Verdict.Plain plain -> recordPlainVerdict(plain, stream);
             case Verdict.Deny _ -> {
                 CookieCapture.ofRequest(stream.requestBuffer(), stream);
                 stream.tables().count(TableDataType.HTTP_ERR_CNT, 1);
@@ -304,31 +304,31 @@ public final class RequestPhases {
                 stream.count(Counter.DENIED_REQUESTS);
                 stream.termination().end(Cause.PROXY, Phase.TARPIT);
             }
-            case Verdict.Answer _,
+            case Verdict.Return _,
                     Verdict.Redirect _,
                     Verdict.ServerRedirect _,
                     Verdict.Statistics _,
                     Verdict.Metrics _,
                     Verdict.Cached _,
                     Verdict.Monitor _ ->
-                    answeredHere(stream);
+                    recordLocalResponse(stream);
             case Verdict.Authenticate _ -> {
                 stream.tables().count(TableDataType.HTTP_ERR_CNT, 1);
-                answeredHere(stream);
+                recordLocalResponse(stream);
             }
             case Verdict.WaitForBody _ -> {}
         }
         return verdict;
     }
 
-    private static void answeredHere(Stream stream) {
+    private static void recordLocalResponse(Stream stream) {
         if (stream.isOwnBackend()) {
             stream.countFrontend(Counter.INTERCEPTED);
         }
         stream.termination().end(Cause.LOCAL, Phase.REQUEST);
     }
 
-    private static void endedPlainly(Verdict.Plain verdict, Stream stream) {
+    private static void recordPlainVerdict(Verdict.Plain verdict, Stream stream) {
         switch (verdict) {
             case CONTINUE, ALLOW, PAUSE -> {}
             case CLOSE, DROP -> {

@@ -39,16 +39,16 @@ public final class ResponsePhases {
             }
         }
         Verdict verdict = rules(stream);
-        if (!verdict.goesOn()) {
-            return ended(verdict, stream);
+        if (!verdict.continues()) {
+            return recordVerdict(verdict, stream);
         }
         CookieCapture.ofResponse(response, stream);
         // A frontend's cache responds before a backend is chosen.
         verdict = backend == null ? verdict : cookies(response, backend, stream);
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return verdict;
         }
-        return afterResponse(stream) ? Verdict.Plain.CONTINUE : ended(Verdict.Plain.FAILED, stream);
+        return afterResponse(stream) ? Verdict.Plain.CONTINUE : recordVerdict(Verdict.Plain.FAILED, stream);
     }
 
     private static Verdict cookies(HttpHead response, BackendRuntime backend, Stream stream) {
@@ -58,27 +58,27 @@ public final class ResponsePhases {
                         && Cacheability.of(response, stream).ofCookies();
         boolean done = ResponseCookies.manage(response, backend, stream);
         if (!done || !ResponseCookies.insert(response, backend, stream)) {
-            return ended(Verdict.Plain.FAILED, stream);
+            return recordVerdict(Verdict.Plain.FAILED, stream);
         }
         if (leaksCookies) {
-            stream.world()
+            stream.environment()
                     .alert(
                             backend,
                             "Blocking cacheable cookie in response from instance %s, server %s."
-                                    .formatted(backend.name(), stream.figures().serverName()));
-            return ended(new Verdict.Deny(BLOCKED), stream);
+                                    .formatted(backend.name(), stream.metrics().serverName()));
+            return recordVerdict(new Verdict.Deny(BLOCKED), stream);
         }
         return Verdict.Plain.CONTINUE;
     }
 
     /** Runs the http-after-response rules, which apply to every response, including locally generated ones. @return false if a rewrite failed in strict mode */
     public static boolean afterResponse(Stream stream) {
-        return (stream.isOwnBackend() || ruled(stream.backendConfig(), stream))
-                && ruled(stream.frontendConfig(), stream);
+        return (stream.isOwnBackend() || runAfterResponseRules(stream.backendConfig(), stream))
+                && runAfterResponseRules(stream.frontendConfig(), stream);
     }
 
-    private static boolean ruled(Proxy proxy, Stream stream) {
-        return HttpRules.runResponse(proxy.rules().httpAfterResponse(), proxy, stream).goesOn();
+    private static boolean runAfterResponseRules(Proxy proxy, Stream stream) {
+        return HttpRules.runResponse(proxy.rules().httpAfterResponse(), proxy, stream).continues();
     }
 
     private static Verdict rules(Stream stream) {
@@ -88,7 +88,7 @@ public final class ResponsePhases {
                 && !stream.ruleState().waitsIn(frontend.rules().httpResponse())) {
             Verdict verdict =
                     HttpRules.runResponse(backend.rules().httpResponse(), backend, stream);
-            if (!verdict.goesOn()) {
+            if (!verdict.continues()) {
                 return verdict;
             }
         }
@@ -105,15 +105,15 @@ public final class ResponsePhases {
         }
     }
 
-    private static Verdict ended(Verdict verdict, Stream stream) {
+    private static Verdict recordVerdict(Verdict verdict, Stream stream) {
         switch (verdict) {
-            case Verdict.Plain plain -> endedPlainly(plain, stream);
+            case Verdict.Plain plain -> recordPlainVerdict(plain, stream);
             case Verdict.Deny _, Verdict.Tarpit _ -> {
                 stream.count(Counter.DENIED_RESPONSES);
                 stream.countServer(Counter.DENIED_RESPONSES);
                 stream.termination().end(Cause.PROXY, Phase.HEADERS);
             }
-            case Verdict.Answer _,
+            case Verdict.Return _,
                     Verdict.Redirect _,
                     Verdict.Authenticate _,
                     Verdict.ServerRedirect _,
@@ -127,7 +127,7 @@ public final class ResponsePhases {
         return verdict;
     }
 
-    private static void endedPlainly(Verdict.Plain verdict, Stream stream) {
+    private static void recordPlainVerdict(Verdict.Plain verdict, Stream stream) {
         switch (verdict) {
             case CONTINUE, ALLOW, PAUSE -> {}
             case CLOSE, DROP -> {

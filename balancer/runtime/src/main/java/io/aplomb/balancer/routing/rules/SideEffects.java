@@ -41,7 +41,7 @@ final class SideEffects {
             @Nullable LogFormat format) {
         Value value = expression == null ? null : expression.evaluate(stream);
         if (format != null) {
-            value = Value.of(new Scratch(stream).render(format));
+            value = Value.of(new FormatRenderer(stream).render(format));
         }
         if (value != null) {
             target.assign(stream.variables(), value);
@@ -74,7 +74,7 @@ final class SideEffects {
             @Nullable String tableName,
             String proxyName,
             Origin origin) {
-        TrackingTable table = stream.world().table(tableName == null ? proxyName : tableName);
+        TrackingTable table = stream.environment().table(tableName == null ? proxyName : tableName);
         Value value = table == null ? null : key.evaluate(stream);
         if (table != null && value != null) {
             stream.tables().track(counter, value, table, origin);
@@ -123,8 +123,8 @@ final class SideEffects {
 
     /** Updates a pattern set. An invalid pattern, such as text in a set of addresses, is ignored. */
     static void patterns(Stream stream, HttpAction.ChangePatterns action) {
-        Scratch scratch = new Scratch(stream);
-        String key = scratch.render(action.key());
+        FormatRenderer renderer = new FormatRenderer(stream);
+        String key = renderer.render(action.key());
         PatternSet patterns = action.patterns();
         try {
             switch (action.change()) {
@@ -136,7 +136,7 @@ final class SideEffects {
                 }
                 case SET -> {
                     LogFormat format = action.value();
-                    String value = format == null ? "" : scratch.render(format);
+                    String value = format == null ? "" : renderer.render(format);
                     if (!patterns.set(key, value)) {
                         patterns.add(key, value);
                     }

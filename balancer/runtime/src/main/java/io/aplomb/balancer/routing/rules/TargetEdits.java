@@ -14,21 +14,21 @@ final class TargetEdits {
 
     private TargetEdits() {}
 
-    static boolean replace(HttpHead head, HttpAction.ReplaceTarget action, Scratch scratch) {
-        String present =
+    static boolean replace(HttpHead head, HttpAction.ReplaceTarget action, FormatRenderer renderer) {
+        String current =
                 switch (action.part()) {
                     case PATH -> head.path();
                     case PATH_AND_QUERY -> head.pathAndQuery();
                     case QUERY -> head.query();
                     case URI -> head.target();
                 };
-        Matcher matcher = Regexes.search(action.pattern(), present);
+        Matcher matcher = Regexes.search(action.pattern(), current);
         boolean pathless = action.part() != TargetPart.URI && head.path().isEmpty();
         if (pathless || matcher == null) {
             return true;
         }
-        String replacement = scratch.render(action.replacement());
-        return set(head, action.part(), Replacement.expand(matcher, replacement), scratch.stream());
+        String replacement = renderer.render(action.replacement());
+        return set(head, action.part(), Replacement.expand(matcher, replacement), renderer.stream());
     }
 
     static boolean set(HttpHead head, TargetPart part, String value, Stream stream) {

@@ -33,7 +33,7 @@ public final class TcpRules {
         Proxy proxy = stream.frontendConfig();
         TcpVerdict verdict =
                 run(proxy.rules().tcpRequestConnection(), proxy, stream, Layer.CONNECTION);
-        stream.client().keepRuledAsTransport();
+        stream.client().commitOverridesAsTransport();
         if (verdict == TcpVerdict.REJECT || verdict == TcpVerdict.SILENT_DROP) {
             stream.countFrontend(Counter.DENIED_CONNECTIONS);
         }
@@ -48,7 +48,7 @@ public final class TcpRules {
             stream.countFrontend(Counter.DENIED_SESSIONS);
             return verdict;
         }
-        stream.client().keepRuled();
+        stream.client().commitOverrides();
         stream.tables().sessionAccepted();
         return verdict;
     }
@@ -66,7 +66,7 @@ public final class TcpRules {
 
     /** Runs the backend's response content rules. */
     public static TcpVerdict responseContent(Proxy proxy, Stream stream) {
-        stream.beginResponseRules();
+        stream.startResponseRules();
         TcpVerdict verdict =
                 run(proxy.rules().tcpResponseContent(), proxy, stream, Layer.RESPONSE_CONTENT);
         if (verdict == TcpVerdict.REJECT || verdict == TcpVerdict.SILENT_DROP) {

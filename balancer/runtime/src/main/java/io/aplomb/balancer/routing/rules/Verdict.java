@@ -26,7 +26,7 @@ public sealed interface Verdict {
         FAILED;
 
         @Override
-        public boolean goesOn() {
+        public boolean continues() {
             return this == CONTINUE || this == ALLOW;
         }
     }
@@ -38,7 +38,7 @@ public sealed interface Verdict {
     record Tarpit(Reply reply) implements Verdict {}
 
     /** Send this locally generated response. */
-    record Answer(Reply reply) implements Verdict {}
+    record Return(Reply reply) implements Verdict {}
 
     /** Send a redirect. */
     record Redirect(HttpAction.Redirect redirect, String location) implements Verdict {}
@@ -65,7 +65,7 @@ public sealed interface Verdict {
     record WaitForBody(long timeMs, long atLeastBytes) implements Verdict {}
 
     /** Returns whether the stream continues with the next phase. */
-    default boolean goesOn() {
+    default boolean continues() {
         return false;
     }
 }

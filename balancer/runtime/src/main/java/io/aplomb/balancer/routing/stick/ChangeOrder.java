@@ -9,12 +9,12 @@ import java.util.TreeMap;
 final class ChangeOrder {
 
     /** Sorts before every change number. */
-    static final long BEGINNING = Long.MIN_VALUE;
+    static final long START = Long.MIN_VALUE;
 
     private final TreeMap<Long, StickEntry> entries = new TreeMap<>();
-    private long latestLearnt = BEGINNING;
+    private long latestReceived = START;
     private long latest;
-    private long latestTold;
+    private long latestSent;
 
     /** Returns the number of the last local change, or 0 if there was none. */
     long latest() {
@@ -23,7 +23,7 @@ final class ChangeOrder {
 
     /** Records a local change. @return true if the entry became pending, false if it already was */
     boolean changed(StickEntry entry) {
-        if (entry.changeNumber() > latestTold) {
+        if (entry.changeNumber() > latestSent) {
             return false;
         }
         latest++;
@@ -32,19 +32,19 @@ final class ChangeOrder {
     }
 
     /** Records an entry received from a peer. A pending local change keeps its number. */
-    void learnt(StickEntry entry) {
-        if (entry.changeNumber() == BEGINNING) {
-            latestLearnt++;
-            move(entry, latestLearnt);
+    void received(StickEntry entry) {
+        if (entry.changeNumber() == START) {
+            latestReceived++;
+            move(entry, latestReceived);
         }
     }
 
-    void forget(StickEntry entry) {
+    void remove(StickEntry entry) {
         entries.remove(entry.changeNumber());
     }
 
     /** Returns, in order, the entries numbered above {@code after} and up to {@code upTo}, and marks them as sent. */
-    List<StickEntry> told(long after, long upTo, int limit) {
+    List<StickEntry> takeChanges(long after, long upTo, int limit) {
         List<StickEntry> found = new ArrayList<>();
         if (after >= upTo) {
             return found;
@@ -58,7 +58,7 @@ final class ChangeOrder {
             if (each.getKey() > 0) {
                 each.getValue().announcedBy("");
             }
-            latestTold = Math.max(latestTold, each.getKey());
+            latestSent = Math.max(latestSent, each.getKey());
         }
         return found;
     }

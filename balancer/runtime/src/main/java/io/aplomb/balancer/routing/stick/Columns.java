@@ -87,7 +87,7 @@ public final class Columns {
     }
 
     /** Returns the rate that counts the same events as a counter, such as conn_rate for conn_cnt, or null. */
-    static @Nullable TableDataType rateBeside(TableDataType counter) {
+    static @Nullable TableDataType rateFor(TableDataType counter) {
         return switch (counter) {
             case GPC0 -> TableDataType.GPC0_RATE;
             case GPC1 -> TableDataType.GPC1_RATE;

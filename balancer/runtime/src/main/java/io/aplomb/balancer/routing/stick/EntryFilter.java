@@ -35,9 +35,9 @@ public record EntryFilter(List<Condition> conditions) {
         }
 
         /** Returns the operator with the given name, or null. */
-        public static @Nullable Operator of(String word) {
+        public static @Nullable Operator of(String name) {
             for (Operator operator : values()) {
-                if (operator.name().equalsIgnoreCase(word)) {
+                if (operator.name().equalsIgnoreCase(name)) {
                     return operator;
                 }
             }

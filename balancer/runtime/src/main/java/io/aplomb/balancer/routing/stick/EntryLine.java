@@ -6,12 +6,12 @@ import io.aplomb.balancer.expr.facts.TableDataType;
 final class EntryLine {
 
     /** Base of the synthetic entry ids that replace HAProxy's memory addresses. */
-    private static final long FIRST_NAME = 0x5500_0000_0000L;
+    private static final long ID_BASE = 0x5500_0000_0000L;
 
     private EntryLine() {}
 
     static String of(StickEntry entry, StickTable table, long nowMs) {
-        var line = new StringBuilder("0x").append(Long.toHexString(FIRST_NAME + entry.sequence()));
+        var line = new StringBuilder("0x").append(Long.toHexString(ID_BASE + entry.sequence()));
         line.append(": key=").append(StickKey.text(entry.key()));
         line.append(" use=").append(entry.trackerCount());
         line.append(" exp=").append(table.expiresInMs(entry, nowMs));

@@ -39,7 +39,7 @@ public final class RateWindow {
     }
 
     /** Returns how many more events fit now without exceeding the limit. */
-    public long room(long limit, long nowMs) {
+    public long remaining(long limit, long nowMs) {
         return Math.max(0, limit - rate(nowMs));
     }
 

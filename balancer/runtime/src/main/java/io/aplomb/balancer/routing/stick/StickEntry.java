@@ -22,7 +22,7 @@ final class StickEntry implements TableEntry {
     private @Nullable String serverName;
     private int trackers;
     private long touchedMs;
-    private long changeNumber = ChangeOrder.BEGINNING;
+    private long changeNumber = ChangeOrder.START;
     private @Nullable String announcer;
 
     StickEntry(StickTable table, Value key, long sequence, long nowMs) {
@@ -58,7 +58,7 @@ final class StickEntry implements TableEntry {
         touchedMs = nowMs;
     }
 
-    /** Returns the entry's number in the {@link ChangeOrder}, or {@link ChangeOrder#BEGINNING} if it has none yet. */
+    /** Returns the entry's number in the {@link ChangeOrder}, or {@link ChangeOrder#START} if it has none yet. */
     long changeNumber() {
         return changeNumber;
     }
@@ -218,7 +218,7 @@ final class StickEntry implements TableEntry {
     public @Nullable Long increment(TableDataType type, int index) {
         return table.locked(
                 nowMs -> {
-                    TableDataType rate = Columns.rateBeside(type);
+                    TableDataType rate = Columns.rateFor(type);
                     add(type, index, 1, nowMs);
                     if (rate != null) {
                         add(rate, index, 1, nowMs);

@@ -40,20 +40,20 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
             case Value.IntValue(long number) -> Value.of(number & INTEGER_BITS);
             case Value.TextValue(String text) when text.length() > lengthBytes ->
                     Value.of(text.substring(0, lengthBytes));
-            case Value.BinaryValue(byte[] octets) when octets.length != lengthBytes ->
-                    Value.of(Arrays.copyOf(octets, lengthBytes));
+            case Value.BinaryValue(byte[] bytes) when bytes.length != lengthBytes ->
+                    Value.of(Arrays.copyOf(bytes, lengthBytes));
             case Value key -> key;
         };
     }
 
     static String text(Value key) {
         return switch (key) {
-            case Value.BoolValue(boolean truth) -> truth ? "1" : "0";
+            case Value.BoolValue(boolean flag) -> flag ? "1" : "0";
             case Value.IntValue(long number) -> Long.toString(number);
             case Value.IpValue ip -> ip.address().toString();
             case Value.TextValue(String text) -> printable(text);
-            case Value.BinaryValue(byte[] octets) ->
-                    HexFormat.of().withUpperCase().formatHex(octets);
+            case Value.BinaryValue(byte[] bytes) ->
+                    HexFormat.of().withUpperCase().formatHex(bytes);
             case Value.MethodValue(String method) -> printable(method);
         };
     }
@@ -89,7 +89,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
             return Long.compare(a.number(), b.number());
         }
         if (one instanceof Value.BinaryValue a && other instanceof Value.BinaryValue b) {
-            return Arrays.compareUnsigned(a.octets(), b.octets());
+            return Arrays.compareUnsigned(a.bytes(), b.bytes());
         }
         return text(one).compareTo(text(other));
     }

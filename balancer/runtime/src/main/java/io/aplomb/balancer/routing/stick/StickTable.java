@@ -29,8 +29,8 @@ public final class StickTable implements TrackingTable {
     private final Map<Value, StickEntry> entries = new HashMap<>();
     private final LinkedHashMap<Value, StickEntry> idle = new LinkedHashMap<>();
     private final @Nullable ChangeOrder changes;
-    private volatile Runnable changeWaits = () -> {};
-    private boolean untold;
+    private volatile Runnable changeListener = () -> {};
+    private boolean notificationPending;
     private long sequence;
 
     /** Creates an empty table. The supplier returns monotonic milliseconds. */
@@ -73,7 +73,7 @@ public final class StickTable implements TrackingTable {
     public @Nullable TableEntry obtain(Value key) {
         return locked(
                 nowMs -> {
-                    StickEntry entry = findOrMake(key, nowMs);
+                    StickEntry entry = findOrCreate(key, nowMs);
                     if (entry != null) {
                         touch(entry, nowMs);
                     }
@@ -98,7 +98,7 @@ public final class StickTable implements TrackingTable {
     public @Nullable TableEntry track(Value key) {
         return locked(
                 nowMs -> {
-                    StickEntry entry = findOrMake(key, nowMs);
+                    StickEntry entry = findOrCreate(key, nowMs);
                     if (entry != null) {
                         entry.trackerCount(entry.trackerCount() + 1);
                         touch(entry, nowMs);
@@ -111,7 +111,7 @@ public final class StickTable implements TrackingTable {
     public void release(TableEntry entry) {
         locked(
                 nowMs -> {
-                    StickEntry own = own(entry);
+                    StickEntry own = cast(entry);
                     Check.argument(own.trackerCount() > 0, "released more often than tracked");
                     own.trackerCount(own.trackerCount() - 1);
                     touch(own, nowMs);
@@ -123,12 +123,12 @@ public final class StickTable implements TrackingTable {
     public void count(TableEntry entry, TableDataType type, int element, long amount) {
         locked(
                 nowMs -> {
-                    own(entry).add(type, element, amount, nowMs);
-                    TableDataType rate = Columns.rateBeside(type);
+                    cast(entry).add(type, element, amount, nowMs);
+                    TableDataType rate = Columns.rateFor(type);
                     if (rate != null) {
-                        own(entry).add(rate, element, amount, nowMs);
+                        cast(entry).add(rate, element, amount, nowMs);
                     }
-                    changed(own(entry));
+                    changed(cast(entry));
                     return null;
                 });
     }
@@ -137,8 +137,8 @@ public final class StickTable implements TrackingTable {
     public void store(TableEntry entry, TableDataType type, int index, long value) {
         locked(
                 nowMs -> {
-                    own(entry).write(type, index, value, nowMs);
-                    touch(own(entry), nowMs);
+                    cast(entry).write(type, index, value, nowMs);
+                    touch(cast(entry), nowMs);
                     return null;
                 });
     }
@@ -147,16 +147,16 @@ public final class StickTable implements TrackingTable {
     public void storeServer(TableEntry entry, long id, String serverName) {
         locked(
                 nowMs -> {
-                    own(entry).write(TableDataType.SERVER_ID, 0, id, nowMs);
-                    own(entry).serverName(serverName);
-                    touch(own(entry), nowMs);
+                    cast(entry).write(TableDataType.SERVER_ID, 0, id, nowMs);
+                    cast(entry).serverName(serverName);
+                    touch(cast(entry), nowMs);
                     return null;
                 });
     }
 
     @Override
     public @Nullable String serverName(TableEntry entry) {
-        return locked(nowMs -> own(entry).serverName());
+        return locked(nowMs -> cast(entry).serverName());
     }
 
     // Administration
@@ -255,7 +255,7 @@ public final class StickTable implements TrackingTable {
 
     /** Sets the listener that is called, on the modifying thread, when changes are ready to send. */
     public void onChange(Runnable listener) {
-        changeWaits = listener;
+        changeListener = listener;
     }
 
     /** Returns the number of the last local change, or 0 if there is none or the table is not shared. */
@@ -271,7 +271,7 @@ public final class StickTable implements TrackingTable {
                         nowMs ->
                                 changes == null
                                         ? List.of()
-                                        : changes.told(after, upTo, limit).stream()
+                                        : changes.takeChanges(after, upTo, limit).stream()
                                                 .map(entry -> state(entry, nowMs))
                                                 .toList());
         return states == null ? List.of() : states;
@@ -284,7 +284,7 @@ public final class StickTable implements TrackingTable {
 
     /** Source of a replicated entry. @param snapshot true if it is part of a full resync, which may lack changes in flight; false if it is the peer's own change, which that peer sends to all others too */
     public record Origin(String peer, boolean snapshot) {
-        private static final Origin FORMER_TABLE = new Origin("", true);
+        private static final Origin PREVIOUS_TABLE = new Origin("", true);
 
         private boolean replaces(StickEntry entry) {
             return !snapshot || entry.announcer() == null || peer.equals(entry.announcer());
@@ -292,20 +292,20 @@ public final class StickTable implements TrackingTable {
     }
 
     /** Applies an entry from a peer, unless the table is full. A snapshot does not overwrite a change that another peer announced, because that change would not be sent again. <p>A received entry may expire before those ahead of it in the idle order. Lookups then ignore it, and it is removed when it reaches the front. */
-    public void learn(EntryState state, Origin origin) {
+    public void applyRemote(EntryState state, Origin origin) {
         locked(
                 nowMs -> {
-                    StickEntry entry = findOrMake(state.key(), nowMs);
+                    StickEntry entry = findOrCreate(state.key(), nowMs);
                     if (entry != null && origin.replaces(entry)) {
                         if (!origin.snapshot()) {
                             entry.announcedBy(origin.peer());
                         }
                         state.data().forEach((type, value) -> entry.restore(type, value, nowMs));
-                        place(entry);
+                        updateIdleOrder(entry);
                         long leftMs = Math.min(spec.expireMs(), state.expiresInMs());
                         entry.touch(leftMs == 0 ? nowMs : nowMs - spec.expireMs() + leftMs);
                         if (changes != null) {
-                            changes.learnt(entry);
+                            changes.received(entry);
                         }
                     }
                     return null;
@@ -313,16 +313,16 @@ public final class StickTable implements TrackingTable {
     }
 
     /** Copies the entries of the table from before a reload, if the key types match. */
-    public void continueFrom(StickTable former) {
-        if (!keys.equals(former.keys)) {
+    public void continueFrom(StickTable previous) {
+        if (!keys.equals(previous.keys)) {
             return;
         }
-        List<StickEntry> inOrder = former.locked(_ -> former.byLastTouch());
+        List<StickEntry> inOrder = previous.locked(_ -> previous.byLastTouch());
         for (StickEntry entry : inOrder == null ? List.<StickEntry>of() : inOrder) {
             // Lock per entry, because the previous table is still in use.
-            EntryState state = former.locked(nowMs -> former.state(entry, nowMs));
+            EntryState state = previous.locked(nowMs -> previous.state(entry, nowMs));
             if (state != null) {
-                learn(state, Origin.FORMER_TABLE);
+                applyRemote(state, Origin.PREVIOUS_TABLE);
             }
         }
     }
@@ -337,7 +337,7 @@ public final class StickTable implements TrackingTable {
 
     void changed(StickEntry entry) {
         if (changes != null && entries.get(entry.key()) == entry) {
-            untold |= changes.changed(entry);
+            notificationPending |= changes.changed(entry);
         }
     }
 
@@ -347,18 +347,18 @@ public final class StickTable implements TrackingTable {
 
     /** Runs an operation under the lock after removing expired entries. */
     <T extends @Nullable Object> T locked(LongFunction<T> operation) {
-        boolean tell = false;
+        boolean shouldNotify = false;
         lock.lock();
         try {
             long nowMs = monotonicMs.getAsLong();
             expire(nowMs);
             return operation.apply(nowMs);
         } finally {
-            tell = untold;
-            untold = false;
+            shouldNotify = notificationPending;
+            notificationPending = false;
             lock.unlock();
-            if (tell) {
-                changeWaits.run();
+            if (shouldNotify) {
+                changeListener.run();
             }
         }
     }
@@ -392,7 +392,7 @@ public final class StickTable implements TrackingTable {
         return entry;
     }
 
-    private @Nullable StickEntry findOrMake(Value key, long nowMs) {
+    private @Nullable StickEntry findOrCreate(Value key, long nowMs) {
         StickEntry known = find(key, nowMs);
         Value own = keys.of(key);
         if (known != null || own == null) {
@@ -411,11 +411,11 @@ public final class StickTable implements TrackingTable {
 
     private void touch(StickEntry entry, long nowMs) {
         entry.touch(nowMs);
-        place(entry);
+        updateIdleOrder(entry);
         changed(entry);
     }
 
-    private void place(StickEntry entry) {
+    private void updateIdleOrder(StickEntry entry) {
         if (entry.trackerCount() > 0) {
             idle.remove(entry.key());
         } else if (entries.containsKey(entry.key())) {
@@ -427,11 +427,11 @@ public final class StickTable implements TrackingTable {
         entries.remove(entry.key());
         idle.remove(entry.key());
         if (changes != null) {
-            changes.forget(entry);
+            changes.remove(entry);
         }
     }
 
-    private StickEntry own(TableEntry entry) {
+    private StickEntry cast(TableEntry entry) {
         if (entry instanceof StickEntry own) {
             return own;
         }

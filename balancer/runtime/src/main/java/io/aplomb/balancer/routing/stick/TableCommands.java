@@ -27,22 +27,22 @@ public final class TableCommands {
     }
 
     /** Runs {@code show table [<name> [key <key> | data.<type> <operator> <value> ...]]}. */
-    public String show(List<String> words) {
-        if (words.isEmpty()) {
+    public String show(List<String> arguments) {
+        if (arguments.isEmpty()) {
             var text = new StringBuilder();
             tables.forEach(table -> text.append(table.header()));
             return text.toString();
         }
-        StickTable table = table(words.getFirst());
+        StickTable table = table(arguments.getFirst());
         if (table == null) {
             return NO_TABLE;
         }
-        if (words.size() > 1 && words.get(1).equals("key")) {
-            return showKey(table, words);
+        if (arguments.size() > 1 && arguments.get(1).equals("key")) {
+            return showKey(table, arguments);
         }
-        return switch (filter(table, words, "show")) {
-            case Parsed.Wrong(String message) -> message;
-            case Parsed.Right(EntryFilter filter) -> table.header() + table.lines(filter);
+        return switch (filter(table, arguments, "show")) {
+            case Parsed.Invalid(String message) -> message;
+            case Parsed.Valid(EntryFilter filter) -> table.header() + table.lines(filter);
         };
     }
 
@@ -54,11 +54,11 @@ public final class TableCommands {
                 : table.header() + "# contents not dumped due to insufficient privileges\n";
     }
 
-    private static String showKey(StickTable table, List<String> words) {
-        if (words.size() < 3) {
+    private static String showKey(StickTable table, List<String> arguments) {
+        if (arguments.size() < 3) {
             return NO_KEY;
         }
-        Value key = table.key(words.get(2));
+        Value key = table.key(arguments.get(2));
         if (key == null) {
             return BAD_KEY;
         }
@@ -67,32 +67,32 @@ public final class TableCommands {
     }
 
     /** Runs {@code clear table <name> [key <key> | data.<type> <operator> <value> ...]}. */
-    public String clear(List<String> words) {
-        if (words.isEmpty()) {
+    public String clear(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "Required arguments: <table> \"data.<store_data_type>\" <operator> <value>"
                     + " or <table> key <key>\n";
         }
-        StickTable table = table(words.getFirst());
+        StickTable table = table(arguments.getFirst());
         if (table == null) {
             return NO_TABLE;
         }
-        if (words.size() > 1 && words.get(1).equals("key")) {
-            return clearKey(table, words);
+        if (arguments.size() > 1 && arguments.get(1).equals("key")) {
+            return clearKey(table, arguments);
         }
-        return switch (filter(table, words, "clear")) {
-            case Parsed.Wrong(String message) -> message;
-            case Parsed.Right(EntryFilter filter) -> {
+        return switch (filter(table, arguments, "clear")) {
+            case Parsed.Invalid(String message) -> message;
+            case Parsed.Valid(EntryFilter filter) -> {
                 table.removeAll(filter);
                 yield "";
             }
         };
     }
 
-    private static String clearKey(StickTable table, List<String> words) {
-        if (words.size() < 3) {
+    private static String clearKey(StickTable table, List<String> arguments) {
+        if (arguments.size() < 3) {
             return NO_KEY;
         }
-        Value key = table.key(words.get(2));
+        Value key = table.key(arguments.get(2));
         if (key == null) {
             return BAD_KEY;
         }
@@ -103,45 +103,45 @@ public final class TableCommands {
     }
 
     /** Runs {@code set table <name> key <key> [data.<type> <value>] ...}. */
-    public String set(List<String> words) {
-        if (words.size() < 2) {
+    public String set(List<String> arguments) {
+        if (arguments.size() < 2) {
             return "Required arguments: <table> key <key> [data.<store_data_type> <value>]*\n";
         }
-        StickTable table = table(words.getFirst());
+        StickTable table = table(arguments.getFirst());
         if (table == null) {
             return NO_TABLE;
         }
-        if (!words.get(1).equals("key")) {
+        if (!arguments.get(1).equals("key")) {
             return "Required arguments: <table> key <key> [data.<store_data_type> <value>]*\n";
         }
-        if (words.size() < 3) {
+        if (arguments.size() < 3) {
             return NO_KEY;
         }
-        Value key = table.key(words.get(2));
+        Value key = table.key(arguments.get(2));
         if (key == null) {
             return BAD_KEY;
         }
         var assignments = new ArrayList<Assignment>();
-        String problem = assignments(table, words, assignments);
+        String problem = assignments(table, arguments, assignments);
         return problem == null ? store(table, key, assignments) : problem;
     }
 
     private record Assignment(TableDataType type, long value) {}
 
     private static @Nullable String assignments(
-            StickTable table, List<String> words, List<Assignment> into) {
-        for (int at = 3; at < words.size(); at += 2) {
-            if (!words.get(at).startsWith(DATA_PREFIX)) {
+            StickTable table, List<String> arguments, List<Assignment> into) {
+        for (int at = 3; at < arguments.size(); at += 2) {
+            if (!arguments.get(at).startsWith(DATA_PREFIX)) {
                 return "\"data.<type>\" followed by a value expected\n";
             }
-            TableDataType type = dataType(words.get(at));
+            TableDataType type = dataType(arguments.get(at));
             if (type == null) {
                 return "Unknown data type\n";
             }
             if (!table.stores(type)) {
                 return "Data type not stored in this table\n";
             }
-            Long value = at + 1 < words.size() ? number(words.get(at + 1)) : null;
+            Long value = at + 1 < arguments.size() ? number(arguments.get(at + 1)) : null;
             if (value == null) {
                 return "Require a valid integer value to store\n";
             }
@@ -162,46 +162,46 @@ public final class TableCommands {
     }
 
     private sealed interface Parsed {
-        record Right(EntryFilter filter) implements Parsed {}
+        record Valid(EntryFilter filter) implements Parsed {}
 
-        record Wrong(String message) implements Parsed {}
+        record Invalid(String message) implements Parsed {}
     }
 
-    private static Parsed filter(StickTable table, List<String> words, String verb) {
+    private static Parsed filter(StickTable table, List<String> arguments, String verb) {
         var conditions = new ArrayList<EntryFilter.Condition>();
-        for (int at = 1; at < words.size(); at += 3) {
-            if (!words.get(at).startsWith(DATA_PREFIX)) {
-                return new Parsed.Wrong(
+        for (int at = 1; at < arguments.size(); at += 3) {
+            if (!arguments.get(at).startsWith(DATA_PREFIX)) {
+                return new Parsed.Invalid(
                         "Optional argument only supports \"data.<store_data_type>\" <operator>"
                                 + " <value> and key <key>\n");
             }
-            String where = "Filter entry #" + (conditions.size() + 1) + ": ";
-            TableDataType type = dataType(words.get(at));
+            String prefix = "Filter entry #" + (conditions.size() + 1) + ": ";
+            TableDataType type = dataType(arguments.get(at));
             if (type == null) {
-                return new Parsed.Wrong(where + "Unknown data type\n");
+                return new Parsed.Invalid(prefix + "Unknown data type\n");
             }
             if (!table.stores(type)) {
-                return new Parsed.Wrong(where + "Data type not stored in this table\n");
+                return new Parsed.Invalid(prefix + "Data type not stored in this table\n");
             }
             EntryFilter.Operator operator =
-                    at + 1 < words.size() ? EntryFilter.Operator.of(words.get(at + 1)) : null;
+                    at + 1 < arguments.size() ? EntryFilter.Operator.of(arguments.get(at + 1)) : null;
             if (operator == null) {
-                return new Parsed.Wrong(
-                        where
+                return new Parsed.Invalid(
+                        prefix
                                 + "Require and operator among \"eq\", \"ne\", \"le\", \"ge\","
                                 + " \"lt\", \"gt\"\n");
             }
-            Long value = at + 2 < words.size() ? number(words.get(at + 2)) : null;
+            Long value = at + 2 < arguments.size() ? number(arguments.get(at + 2)) : null;
             if (value == null) {
-                return new Parsed.Wrong(
-                        where + "Require a valid integer value to compare against\n");
+                return new Parsed.Invalid(
+                        prefix + "Require a valid integer value to compare against\n");
             }
             if (conditions.size() == MAX_CONDITIONS) {
-                return new Parsed.Wrong("Too many filter entries for " + verb + " table\n");
+                return new Parsed.Invalid("Too many filter entries for " + verb + " table\n");
             }
             conditions.add(new EntryFilter.Condition(type, operator, value));
         }
-        return new Parsed.Right(new EntryFilter(conditions));
+        return new Parsed.Valid(new EntryFilter(conditions));
     }
 
     private @Nullable StickTable table(String name) {
@@ -213,13 +213,13 @@ public final class TableCommands {
         return null;
     }
 
-    private static @Nullable TableDataType dataType(String word) {
-        return TableDataType.of(word.substring(DATA_PREFIX.length()));
+    private static @Nullable TableDataType dataType(String argument) {
+        return TableDataType.of(argument.substring(DATA_PREFIX.length()));
     }
 
-    private static @Nullable Long number(String word) {
+    private static @Nullable Long number(String argument) {
         try {
-            return Long.valueOf(word);
+            return Long.valueOf(argument);
         } catch (NumberFormatException e) {
             return null;
         }

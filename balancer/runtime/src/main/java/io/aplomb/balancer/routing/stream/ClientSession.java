@@ -28,9 +28,9 @@ public final class ClientSession {
     long idleSinceNs;
 
     /** Creates a session that is not open yet. */
-    public ClientSession(StreamWorld world) {
-        this.tracked = new TrackedCounters(world);
-        this.variables = world.processVariables().newStore();
+    public ClientSession(StreamEnvironment environment) {
+        this.tracked = new TrackedCounters(environment);
+        this.variables = environment.processVariables().newStore();
     }
 
     public StreamConnection client() {
@@ -46,30 +46,30 @@ public final class ClientSession {
     }
 
     /** Shares the connection details, variables and tracked counters of a multiplexed connection. */
-    void share(ClientSession carrier) {
-        client.copy(carrier.client);
-        variables = carrier.variables;
+    void share(ClientSession parent) {
+        client.copy(parent.client);
+        variables = parent.variables;
         variablesShared = true;
-        tracked.shareSession(carrier.tracked);
+        tracked.shareSession(parent.tracked);
         // As in HAProxy: an HTTP/2 client can retry any request.
         firstRequest = false;
     }
 
     /** Takes over the state of a session from a previous configuration, and closes that session. */
-    void takeOver(ClientSession former) {
-        client.copy(former.client);
+    void takeOver(ClientSession previous) {
+        client.copy(previous.client);
         // Keep the same store, because active HTTP/2 streams share it.
-        variables = former.variables;
-        variablesShared = former.variablesShared;
-        former.variablesShared = true;
-        tracked.takeOver(former.tracked);
-        firstRequest = former.firstRequest;
-        boundToServer = former.boundToServer;
-        lastServers = former.lastServers;
+        variables = previous.variables;
+        variablesShared = previous.variablesShared;
+        previous.variablesShared = true;
+        tracked.takeOver(previous.tracked);
+        firstRequest = previous.firstRequest;
+        boundToServer = previous.boundToServer;
+        lastServers = previous.lastServers;
         if (lastServers != null) {
             lastServers.replaceAll((_, server) -> server.newest());
         }
-        former.close();
+        previous.close();
     }
 
     /** Releases the session after the connection has closed and its last exchange is logged. */

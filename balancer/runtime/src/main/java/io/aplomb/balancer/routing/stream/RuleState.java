@@ -18,7 +18,7 @@ public final class RuleState implements RuleFacts {
     private final StringBuilder scratch = new StringBuilder();
     private @Nullable List<? extends Rule<?>> waitingIn;
     private int waitingAt;
-    private boolean begun;
+    private boolean started;
     private int logLevel = Stream.LOG_LEVEL_UNSET;
     private long serverTimeoutMs = -1;
     private long tunnelTimeoutMs = -1;
@@ -35,7 +35,7 @@ public final class RuleState implements RuleFacts {
     private final EarlyHints earlyHints = new EarlyHints();
     private boolean strict = true;
     private boolean acted;
-    private boolean lastRulesFailed;
+    private boolean afterResponseFailed;
     private Map.@Nullable Entry<String, String> challenge;
     private boolean uriSet;
     private @Nullable SourcePosition lastRule;
@@ -43,9 +43,9 @@ public final class RuleState implements RuleFacts {
     void clear() {
         waitingIn = null;
         waitingAt = 0;
-        begun = false;
+        started = false;
         acted = false;
-        lastRulesFailed = false;
+        afterResponseFailed = false;
         challenge = null;
         uriSet = false;
         lastRule = null;
@@ -101,9 +101,9 @@ public final class RuleState implements RuleFacts {
     }
 
     /** Returns true on the first call for each request. */
-    public boolean begin() {
-        boolean first = !begun;
-        begun = true;
+    public boolean markStarted() {
+        boolean first = !started;
+        started = true;
         return first;
     }
 
@@ -139,8 +139,8 @@ public final class RuleState implements RuleFacts {
         return task;
     }
 
-    void task(Task begun) {
-        task = begun;
+    void task(Task started) {
+        task = started;
     }
 
     /** Applies {@code set-nice}. */
@@ -181,10 +181,10 @@ public final class RuleState implements RuleFacts {
     }
 
     /** Adds a mirror, replacing any earlier one for the same backend. */
-    public void mirror(HttpAction.Mirror wanted) {
+    public void mirror(HttpAction.Mirror requested) {
         mirrors = new ArrayList<>(mirrors);
-        mirrors.removeIf(each -> each.backend().equals(wanted.backend()));
-        mirrors.add(wanted);
+        mirrors.removeIf(each -> each.backend().equals(requested.backend()));
+        mirrors.add(requested);
     }
 
     /** Returns the cache transaction, or null until {@code cache-use} has run. */
@@ -192,8 +192,8 @@ public final class RuleState implements RuleFacts {
         return cache;
     }
 
-    public void cache(CacheTransaction begun) {
-        cache = begun;
+    public void cache(CacheTransaction started) {
+        cache = started;
     }
 
     @Override
@@ -206,8 +206,8 @@ public final class RuleState implements RuleFacts {
         return minRate;
     }
 
-    public void minRate(HttpAction.SetMinRate wanted) {
-        minRate = wanted.bytesPerSecond() == 0 ? null : wanted;
+    public void minRate(HttpAction.SetMinRate requested) {
+        minRate = requested.bytesPerSecond() == 0 ? null : requested;
     }
 
     /** Returns the maximum request body size, or 0 if unlimited. */
@@ -233,8 +233,8 @@ public final class RuleState implements RuleFacts {
         return pause;
     }
 
-    public void pause(RulePause wanted) {
-        pause = wanted;
+    public void pause(RulePause requested) {
+        pause = requested;
     }
 
     public EarlyHints earlyHints() {
@@ -292,11 +292,11 @@ public final class RuleState implements RuleFacts {
     }
 
     /** Returns whether http-after-response rules failed on a locally generated response. They do not run again on the resulting error response. */
-    public boolean hasLastRulesFailed() {
-        return lastRulesFailed;
+    public boolean hasAfterResponseFailed() {
+        return afterResponseFailed;
     }
 
-    public void lastRulesFailed() {
-        lastRulesFailed = true;
+    public void afterResponseFailed() {
+        afterResponseFailed = true;
     }
 }

@@ -34,7 +34,7 @@ public final class Stream implements SampleContext {
     /** No rule has set a log level. */
     public static final int LOG_LEVEL_UNSET = -2;
 
-    private final StreamWorld world;
+    private final StreamEnvironment environment;
     private final HttpHead request;
     private final HttpHead response;
     private final StreamTimers timers = new StreamTimers();
@@ -42,7 +42,7 @@ public final class Stream implements SampleContext {
     private final StreamConnection serverSide = new StreamConnection();
     private final StreamVariables variables;
     private final StreamCaptures captures = new StreamCaptures();
-    private final StreamFigures figures;
+    private final StreamMetrics metrics;
     private final PersistenceState persistence = new PersistenceState();
     private final RuleState ruleState = new RuleState();
 
@@ -64,17 +64,17 @@ public final class Stream implements SampleContext {
     private @Nullable String section;
 
     /** Creates a stream. @param request the head that the request parser fills @param response the head that the response parser fills */
-    public Stream(StreamWorld world, HttpHead request, HttpHead response) {
-        this.world = world;
+    public Stream(StreamEnvironment environment, HttpHead request, HttpHead response) {
+        this.environment = environment;
         this.request = request;
         this.response = response;
-        this.session = new ClientSession(world);
+        this.session = new ClientSession(environment);
         this.variables =
                 new StreamVariables(
-                        world.processVariables(),
-                        world.proxies().config().global().tuning().variables(),
+                        environment.processVariables(),
+                        environment.proxies().config().global().tuning().variables(),
                         session.variables());
-        this.figures = new StreamFigures(this);
+        this.metrics = new StreamMetrics(this);
     }
 
     /** Returns the client state that outlives the current request. */
@@ -106,22 +106,22 @@ public final class Stream implements SampleContext {
 
     private void awaitRequest() {
         clearRequest();
-        session.idleSinceWallUs = world.wallClockUs();
-        session.idleSinceNs = world.monotonicNs();
+        session.idleSinceWallUs = environment.wallClockUs();
+        session.idleSinceNs = environment.monotonicNs();
         timers.accepted(session.idleSinceWallUs, session.idleSinceNs);
     }
 
-    /** Opens the stream on a multiplexed connection, sharing its details, session variables and tracked counters. @param carrier the connection's own stream, which is closed after this one */
-    public void openWithin(ListenerRuntime accepting, Stream carrier) {
+    /** Opens the stream on a multiplexed connection, sharing its details, session variables and tracked counters. @param parent the connection's own stream, which is closed after this one */
+    public void openWithin(ListenerRuntime accepting, Stream parent) {
         open(accepting);
-        session.share(carrier.session);
+        session.share(parent.session);
         variables.session(session.variables());
     }
 
-    /** Opens the stream for a keep-alive connection that a reload has moved, keeping its session state. @param former the previous session, between requests; this method closes it */
-    public void continueFrom(ListenerRuntime accepting, ClientSession former) {
+    /** Opens the stream for a keep-alive connection that a reload has moved, keeping its session state. @param previous the previous session, between requests; this method closes it */
+    public void continueFrom(ListenerRuntime accepting, ClientSession previous) {
         open(accepting);
-        session.takeOver(former);
+        session.takeOver(previous);
         variables.session(session.variables());
     }
 
@@ -154,11 +154,11 @@ public final class Stream implements SampleContext {
         clientMethod = HttpMethod.OTHER;
         request.reset();
         response.reset();
-        session.client().forgetRuled();
+        session.client().clearOverrides();
         captures.clear();
         variables.beginRequest();
         termination.reset();
-        figures.clear();
+        metrics.clear();
         persistence.clear();
         ruleState.clear();
     }
@@ -169,7 +169,7 @@ public final class Stream implements SampleContext {
     public void requestArrived() {
         requestComplete = true;
         // HAProxy reserves one byte of its buffer for a terminator.
-        int logged = world.proxies().config().global().tuning().logUriBytes() - 1;
+        int logged = environment.proxies().config().global().tuning().logUriBytes() - 1;
         captures.requestLine(request, logged);
         clientMethod = request.methodToken();
         int received = request.targetOffset();
@@ -177,7 +177,7 @@ public final class Stream implements SampleContext {
         if (request.targetOffset() != received) {
             captures.normalized(request, logged);
         }
-        timers.requestDone(world.monotonicNs());
+        timers.requestDone(environment.monotonicNs());
     }
 
     /** Returns the head that the request parser fills, whether or not it is complete. */
@@ -277,11 +277,11 @@ public final class Stream implements SampleContext {
         responseComplete = true;
         variables.beginResponse();
         session.tracked().responseArrived(response.status());
-        timers.responseDone(world.monotonicNs());
+        timers.responseDone(environment.monotonicNs());
     }
 
     /** Ends the scope of request variables, even if there is no response head yet. */
-    public void beginResponseRules() {
+    public void startResponseRules() {
         variables.beginResponse();
     }
 
@@ -294,7 +294,7 @@ public final class Stream implements SampleContext {
     }
 
     /** Starts a locally generated response and returns its head. Request variables go out of scope. */
-    public HttpHead beginOwnResponse() {
+    public HttpHead startLocalResponse() {
         response.reset();
         responseComplete = true;
         variables.beginResponse();
@@ -316,7 +316,7 @@ public final class Stream implements SampleContext {
     public void redispatched() {
         server = null;
         persistence.forgetServer();
-        figures.redispatched(true);
+        metrics.redispatched(true);
         if (termination.requestCookie() == Termination.RequestCookie.VALID) {
             termination.requestCookie(Termination.RequestCookie.DOWN);
         }
@@ -350,8 +350,8 @@ public final class Stream implements SampleContext {
 
     // ---- parts
 
-    public StreamWorld world() {
-        return world;
+    public StreamEnvironment environment() {
+        return environment;
     }
 
     public StreamTimers timers() {
@@ -370,8 +370,8 @@ public final class Stream implements SampleContext {
         return serverSide;
     }
 
-    public StreamFigures figures() {
-        return figures;
+    public StreamMetrics metrics() {
+        return metrics;
     }
 
     public PersistenceState persistence() {
@@ -384,11 +384,11 @@ public final class Stream implements SampleContext {
     }
 
     public FrontendRuntime frontendRuntime() {
-        return entrance().frontendRuntime();
+        return acceptingListener().frontendRuntime();
     }
 
     /** Returns the listener that accepted the client. Requires an open session. */
-    public ListenerRuntime entrance() {
+    public ListenerRuntime acceptingListener() {
         return Check.present(session.listener, "listener");
     }
 
@@ -422,21 +422,21 @@ public final class Stream implements SampleContext {
 
     /** Increments a counter of the frontend and its listener. */
     public void countFrontend(Counter counter) {
-        entrance().count(world.loop(), counter, 1);
+        acceptingListener().count(environment.loop(), counter, 1);
     }
 
     /** Adds to a counter of the frontend and, if chosen, the backend. */
     public void count(Counter counter, long amount) {
-        entrance().count(world.loop(), counter, amount);
+        acceptingListener().count(environment.loop(), counter, amount);
         if (backend != null) {
-            backend.counters().add(world.loop(), counter, amount);
+            backend.counters().add(environment.loop(), counter, amount);
         }
     }
 
     /** Increments a counter of the backend, if chosen. */
     public void countBackend(Counter counter) {
         if (backend != null) {
-            backend.counters().increment(world.loop(), counter);
+            backend.counters().increment(environment.loop(), counter);
         }
     }
 
@@ -451,17 +451,17 @@ public final class Stream implements SampleContext {
         if (connectMs < 0 || responseMs < 0) {
             return;
         }
-        long totalMs = timers.totalMs(world.monotonicNs());
-        used.times().record(world.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
+        long totalMs = timers.totalMs(environment.monotonicNs());
+        used.times().record(environment.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
         if (server != null) {
-            server.times().record(world.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
+            server.times().record(environment.loop(), timers.queueMs(), connectMs, responseMs, totalMs);
         }
     }
 
     /** Increments a counter of the server, if chosen. */
     public void countServer(Counter counter) {
         if (server != null) {
-            server.counters().increment(world.loop(), counter);
+            server.counters().increment(environment.loop(), counter);
         }
     }
 
@@ -469,27 +469,27 @@ public final class Stream implements SampleContext {
 
     @Override
     public long wallClockUs() {
-        return world.wallClockUs();
+        return environment.wallClockUs();
     }
 
     @Override
     public long monotonicNs() {
-        return world.monotonicNs();
+        return environment.monotonicNs();
     }
 
     @Override
     public ZoneId timeZone() {
-        return world.timeZone();
+        return environment.timeZone();
     }
 
     @Override
     public long nextRandom() {
-        return world.nextRandom();
+        return environment.nextRandom();
     }
 
     @Override
     public ProcessFacts process() {
-        return world.process();
+        return environment.process();
     }
 
     @Override
@@ -562,7 +562,7 @@ public final class Stream implements SampleContext {
 
     @Override
     public io.aplomb.balancer.state.RunningProxies proxies() {
-        return world.proxies();
+        return environment.proxies();
     }
 
     @Override
@@ -582,12 +582,12 @@ public final class Stream implements SampleContext {
 
     @Override
     public UserLists userLists() {
-        return world.userLists();
+        return environment.userLists();
     }
 
     @Override
     public @Nullable String compression() {
-        return figures.compression();
+        return metrics.compression();
     }
 
     @Override
@@ -595,10 +595,10 @@ public final class Stream implements SampleContext {
         UniqueId configured = frontendRuntime().part().uniqueId();
         if (uniqueId == null && configured != null) {
             uniqueId = ""; // prevents recursion if the format refers to the id
-            String asking = section;
+            String callerSection = section;
             evaluateIn(frontendConfig());
             uniqueId = configured.format().render(this);
-            section = asking;
+            section = callerSection;
         }
         return uniqueId;
     }
@@ -609,9 +609,9 @@ public final class Stream implements SampleContext {
     }
 
     /** Registers the new request or session with the run queue, if that is active. */
-    public void beginTask(RunQueue queue, Channel channel) {
+    public void startTask(RunQueue queue, Channel channel) {
         if (queue.isActive() && task() == null) {
-            ruleState.task(queue.begin(channel, entrance().bind().options().nice()));
+            ruleState.task(queue.startTask(channel, acceptingListener().bind().options().nice()));
         }
     }
 
@@ -632,11 +632,11 @@ public final class Stream implements SampleContext {
 
     @Override
     public LogFacts logFacts() {
-        return figures;
+        return metrics;
     }
 
     @Override
     public void debug(String sink, String line) {
-        world.debug(sink, line);
+        environment.debug(sink, line);
     }
 }

@@ -74,7 +74,7 @@ public final class StreamCaptures implements Captures {
     /** Rebuilds the request line when it differs from the received bytes. */
     void normalized(HttpHead head, int maxLength) {
         requestLine =
-                cut(head.method() + " " + head.target() + " HTTP/" + head.version(), maxLength);
+                truncate(head.method() + " " + head.target() + " HTTP/" + head.version(), maxLength);
     }
 
     public void requestCookie(String text) {
@@ -127,18 +127,18 @@ public final class StreamCaptures implements Captures {
     @Override
     public void captureRequest(int slot, String text) {
         if (slot >= 0 && slot < request.length) {
-            request[slot] = cut(text, requestLengths[slot]);
+            request[slot] = truncate(text, requestLengths[slot]);
         }
     }
 
     @Override
     public void captureResponse(int slot, String text) {
         if (slot >= 0 && slot < response.length) {
-            response[slot] = cut(text, responseLengths[slot]);
+            response[slot] = truncate(text, responseLengths[slot]);
         }
     }
 
-    static String cut(String text, int maxLength) {
+    static String truncate(String text, int maxLength) {
         return text.length() <= maxLength ? text : text.substring(0, maxLength);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamConnection implements ConnectionFacts {
 
     /** Destination port value meaning that address and port are read from the socket on demand. */
-    private static final int OF_SOCKET = -1;
+    private static final int FROM_SOCKET = -1;
 
     private @Nullable IpAddress source;
     private int sourcePort;
@@ -22,10 +22,10 @@ public final class StreamConnection implements ConnectionFacts {
     /** The original addresses, or null until they are overridden. */
     private @Nullable StreamConnection transport;
 
-    private @Nullable IpAddress ruledSource;
-    private int ruledSourcePort = -1;
-    private @Nullable IpAddress ruledDestination;
-    private int ruledDestinationPort = -1;
+    private @Nullable IpAddress sourceOverride;
+    private int sourcePortOverride = -1;
+    private @Nullable IpAddress destinationOverride;
+    private int destinationPortOverride = -1;
     private @Nullable TlsFacts tls;
     private int httpMajorVersion;
 
@@ -54,29 +54,29 @@ public final class StreamConnection implements ConnectionFacts {
         errorText = null;
         tcp = null;
         socket = null;
-        forgetRuled();
+        clearOverrides();
     }
 
     /** Resets for an accepted client connection. */
     public void accepted(AcceptedSocket on, @Nullable IpAddress from, int fromPort, int http) {
-        open(from, fromPort, null, OF_SOCKET, http);
+        open(from, fromPort, null, FROM_SOCKET, http);
         socket = on;
     }
 
     /** Copies all details from another connection, such as the multiplexed parent. */
-    public void copy(StreamConnection carrier) {
+    public void copy(StreamConnection other) {
         open(
-                carrier.source(),
-                carrier.sourcePort(),
-                carrier.destination,
-                carrier.destinationPort,
-                carrier.httpMajorVersion);
-        keepDestinationOf(carrier);
-        tls = carrier.tls;
-        transport = carrier.transport;
-        proxyFields = carrier.proxyFields;
-        tcp = carrier.tcp;
-        socket = carrier.socket;
+                other.source(),
+                other.sourcePort(),
+                other.destination,
+                other.destinationPort,
+                other.httpMajorVersion);
+        keepDestinationOf(other);
+        tls = other.tls;
+        transport = other.transport;
+        proxyFields = other.proxyFields;
+        tcp = other.tcp;
+        socket = other.socket;
     }
 
     /** Sets the HTTP version that the client turned out to use. */
@@ -126,22 +126,22 @@ public final class StreamConnection implements ConnectionFacts {
     /** Applies {@code set-src} to the current request or, before the first request, to the connection. */
     public void replaceSource(IpAddress address) {
         keepTransport();
-        ruledSource = address;
+        sourceOverride = address;
     }
 
     public void replaceSourcePort(int port) {
         keepTransport();
-        ruledSourcePort = port;
+        sourcePortOverride = port;
     }
 
     public void replaceDestination(IpAddress address) {
         keepTransport();
-        ruledDestination = address;
+        destinationOverride = address;
     }
 
     public void replaceDestinationPort(int port) {
         keepTransport();
-        ruledDestinationPort = port;
+        destinationPortOverride = port;
     }
 
     /** Returns the source address as cached text, or an empty string for a unix socket. */
@@ -158,8 +158,8 @@ public final class StreamConnection implements ConnectionFacts {
     }
 
     /** Makes the addresses set by connection rules the connection's own. */
-    public void keepRuledAsTransport() {
-        keepRuled();
+    public void commitOverridesAsTransport() {
+        commitOverrides();
         transport = null;
     }
 
@@ -177,51 +177,51 @@ public final class StreamConnection implements ConnectionFacts {
     }
 
     /** Makes the addresses set by session rules apply to all requests. */
-    public void keepRuled() {
+    public void commitOverrides() {
         source = source();
         sourcePort = sourcePort();
         keepDestinationOf(this);
-        forgetRuled();
+        clearOverrides();
     }
 
-    private void keepDestinationOf(StreamConnection ruled) {
-        if (ruled.ruledDestination != null || ruled.ruledDestinationPort >= 0) {
-            destination = ruled.destination();
-            destinationPort = ruled.destinationPort();
+    private void keepDestinationOf(StreamConnection other) {
+        if (other.destinationOverride != null || other.destinationPortOverride >= 0) {
+            destination = other.destination();
+            destinationPort = other.destinationPort();
         }
     }
 
-    void forgetRuled() {
-        ruledSource = null;
-        ruledSourcePort = -1;
-        ruledDestination = null;
-        ruledDestinationPort = -1;
+    void clearOverrides() {
+        sourceOverride = null;
+        sourcePortOverride = -1;
+        destinationOverride = null;
+        destinationPortOverride = -1;
     }
 
     @Override
     public @Nullable IpAddress source() {
-        return ruledSource != null ? ruledSource : source;
+        return sourceOverride != null ? sourceOverride : source;
     }
 
     @Override
     public int sourcePort() {
-        return ruledSourcePort >= 0 ? ruledSourcePort : sourcePort;
+        return sourcePortOverride >= 0 ? sourcePortOverride : sourcePort;
     }
 
     @Override
     public @Nullable IpAddress destination() {
-        if (ruledDestination != null) {
-            return ruledDestination;
+        if (destinationOverride != null) {
+            return destinationOverride;
         }
-        return destinationPort == OF_SOCKET && socket != null ? socket.destination() : destination;
+        return destinationPort == FROM_SOCKET && socket != null ? socket.destination() : destination;
     }
 
     @Override
     public int destinationPort() {
-        if (ruledDestinationPort >= 0) {
-            return ruledDestinationPort;
+        if (destinationPortOverride >= 0) {
+            return destinationPortOverride;
         }
-        return destinationPort == OF_SOCKET && socket != null
+        return destinationPort == FROM_SOCKET && socket != null
                 ? socket.destinationPort()
                 : destinationPort;
     }

@@ -108,12 +108,12 @@ public final class Termination {
     }
 
     /** Records the cause and phase, unless they are already set. */
-    public void end(Cause why, Phase where) {
+    public void end(Cause newCause, Phase newPhase) {
         if (cause == Cause.NORMAL) {
-            cause = why;
+            cause = newCause;
         }
         if (phase == Phase.NONE) {
-            phase = where;
+            phase = newPhase;
         }
     }
 

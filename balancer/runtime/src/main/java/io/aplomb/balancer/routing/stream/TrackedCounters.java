@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 public final class TrackedCounters implements StickTables {
 
     /** Default of {@code tune.stick-counters}. Further slots are allocated on use. */
-    private static final int USUAL_SLOTS = 3;
+    private static final int DEFAULT_SLOTS = 3;
 
-    private final StreamWorld world;
-    private @Nullable Slot[] slots = new Slot[USUAL_SLOTS];
+    private final StreamEnvironment environment;
+    private @Nullable Slot[] slots = new Slot[DEFAULT_SLOTS];
     private boolean requestCounted;
 
     /** The counter that the response status increments, or null. */
     private @Nullable TableDataType outcome;
 
-    TrackedCounters(StreamWorld world) {
-        this.world = world;
+    TrackedCounters(StreamEnvironment environment) {
+        this.environment = environment;
     }
 
     /** The kind of rule that starts the tracking. */
@@ -42,7 +42,7 @@ public final class TrackedCounters implements StickTables {
         BACKEND,
         SESSION,
         /** The multiplexed connection that carries this stream. */
-        CARRIER
+        PARENT
     }
 
     private record Slot(Value key, TrackingTable table, TableEntry entry, Owner owner)
@@ -54,28 +54,28 @@ public final class TrackedCounters implements StickTables {
     }
 
     /** Shares the slots of a multiplexed connection, so that they also count this stream's requests. */
-    void shareSession(TrackedCounters carrier) {
-        slots = new Slot[carrier.slots.length];
+    void shareSession(TrackedCounters parent) {
+        slots = new Slot[parent.slots.length];
         for (int i = 0; i < slots.length; i++) {
-            Slot slot = carrier.slots[i];
+            Slot slot = parent.slots[i];
             slots[i] =
-                    slot == null ? null : new Slot(slot.key, slot.table, slot.entry, Owner.CARRIER);
+                    slot == null ? null : new Slot(slot.key, slot.table, slot.entry, Owner.PARENT);
         }
     }
 
     /** Takes over the slots of another stream, which is left with none. */
-    void takeOver(TrackedCounters former) {
-        slots = former.slots;
-        former.slots = new Slot[0];
+    void takeOver(TrackedCounters previous) {
+        slots = previous.slots;
+        previous.slots = new Slot[0];
         for (int i = 0; i < slots.length; i++) {
             Slot slot = slots[i];
-            slots[i] = slot == null ? null : inPresentTable(slot);
+            slots[i] = slot == null ? null : rebind(slot);
         }
     }
 
     /** Rebinds a slot after a reload. A changed table is recreated with all counters except {@code conn_cur}. */
-    private @Nullable Slot inPresentTable(Slot slot) {
-        TrackingTable table = world.table(slot.table.name());
+    private @Nullable Slot rebind(Slot slot) {
+        TrackingTable table = environment.table(slot.table.name());
         if (table == slot.table) {
             return slot;
         }
@@ -196,7 +196,7 @@ public final class TrackedCounters implements StickTables {
             Slot slot = slots[i];
             if (slot != null
                     && (all || slot.owner == Owner.REQUEST || slot.owner == Owner.BACKEND)) {
-                if (slot.owner != Owner.CARRIER) {
+                if (slot.owner != Owner.PARENT) {
                     slot.release();
                 }
                 slots[i] = null;
@@ -210,7 +210,7 @@ public final class TrackedCounters implements StickTables {
 
     @Override
     public @Nullable TableView table(String name) {
-        return world.table(name);
+        return environment.table(name);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class VariableStore {
         return switch (value) {
             case null -> 0;
             case Value.TextValue(String text) -> OVERHEAD_BYTES + text.length();
-            case Value.BinaryValue(byte[] octets) -> OVERHEAD_BYTES + octets.length;
+            case Value.BinaryValue(byte[] bytes) -> OVERHEAD_BYTES + bytes.length;
             case Value.BoolValue _, Value.IntValue _, Value.IpValue _, Value.MethodValue _ ->
                     OVERHEAD_BYTES;
         };

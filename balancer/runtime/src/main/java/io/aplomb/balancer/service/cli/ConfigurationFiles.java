@@ -51,13 +51,13 @@ public final class ConfigurationFiles {
                 : List.of(name);
     }
 
-    private static List<Path> inside(Path folder) throws MissingException {
+    private static List<Path> inside(Path directory) throws MissingException {
         try {
-            return current(folder);
+            return current(directory);
         } catch (IOException unreadable) {
             throw new MissingException(
                     "Cannot open configuration directory "
-                            + folder
+                            + directory
                             + " : "
                             + unreadable.getMessage());
         }

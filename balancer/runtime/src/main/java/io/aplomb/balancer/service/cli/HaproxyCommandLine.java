@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Parser for HAProxy's command line (management.txt section 3). <p>The syntax differs from getopt: {@code -db}, {@code -vv} and {@code -sf} are single options rather than clusters, an option's argument must be separate from it, and any other option that starts with {@code -d} is a debug flag. No state outlives {@link #parse}. */
 final class HaproxyCommandLine {
-    private final List<String> words;
+    private final List<String> tokens;
     private int next;
 
     private final List<String> files = new ArrayList<>();
@@ -26,13 +26,13 @@ final class HaproxyCommandLine {
     private OptionalInt defaultMaxConnections = OptionalInt.empty();
     private OptionalInt memoryMb = OptionalInt.empty();
 
-    private HaproxyCommandLine(List<String> words) {
-        this.words = words;
+    private HaproxyCommandLine(List<String> tokens) {
+        this.tokens = tokens;
     }
 
     /** Parses the arguments after {@code aplomb proxy}. @throws UsageException for an unknown option, or a missing or non-numeric argument */
-    static HaproxyArguments parse(List<String> words) throws UsageException {
-        var line = new HaproxyCommandLine(List.copyOf(words));
+    static HaproxyArguments parse(List<String> tokens) throws UsageException {
+        var line = new HaproxyCommandLine(List.copyOf(tokens));
         line.read();
         return new HaproxyArguments(
                 line.files,
@@ -60,56 +60,56 @@ final class HaproxyCommandLine {
     }
 
     private void read() throws UsageException {
-        while (next < words.size()) {
-            String word = words.get(next++);
-            if (word.equals("--")) {
-                files.addAll(words.subList(next, words.size()));
-                next = words.size();
+        while (next < tokens.size()) {
+            String token = tokens.get(next++);
+            if (token.equals("--")) {
+                files.addAll(tokens.subList(next, tokens.size()));
+                next = tokens.size();
             } else {
-                take(option(word), word);
+                parseOption(option(token), token);
             }
         }
     }
 
-    private static HaproxyOption option(String word) throws UsageException {
+    private static HaproxyOption option(String token) throws UsageException {
         for (HaproxyOption option : HaproxyOption.values()) {
-            if (option.option().equals(word)) {
+            if (option.option().equals(token)) {
                 return option;
             }
         }
-        if (word.startsWith("-d")) {
+        if (token.startsWith("-d")) {
             return HaproxyOption.DEBUG;
         }
         throw new UsageException(
-                word.startsWith("-")
-                        ? "unknown option '" + word + "'"
+                token.startsWith("-")
+                        ? "unknown option '" + token + "'"
                         : "unexpected '"
-                                + word
+                                + token
                                 + "': a configuration file is given with -f, or after --");
     }
 
-    private void take(HaproxyOption option, String word) throws UsageException {
+    private void parseOption(HaproxyOption option, String token) throws UsageException {
         switch (option) {
-            case FILE -> files.add(argument(word));
-            case PID_FILE -> pidFile = Optional.of(argument(word));
-            case DIRECTORY -> directory = Optional.of(argument(word));
-            case PEER -> peer = Optional.of(argument(word));
-            case MAX_CONNECTIONS -> maxConnections = OptionalInt.of(number(word));
-            case DEFAULT_MAX_CONNECTIONS -> defaultMaxConnections = OptionalInt.of(number(word));
-            case MEMORY -> memoryMb = OptionalInt.of(number(word));
-            case DEBUG -> debug(word);
+            case FILE -> files.add(argument(token));
+            case PID_FILE -> pidFile = Optional.of(argument(token));
+            case DIRECTORY -> directory = Optional.of(argument(token));
+            case PEER -> peer = Optional.of(argument(token));
+            case MAX_CONNECTIONS -> maxConnections = OptionalInt.of(number(token));
+            case DEFAULT_MAX_CONNECTIONS -> defaultMaxConnections = OptionalInt.of(number(token));
+            case MEMORY -> memoryMb = OptionalInt.of(number(token));
+            case DEBUG -> debug(token);
             case CONDITION -> {
                 flags.add(option);
-                condition = Optional.of(argument(word));
+                condition = Optional.of(argument(token));
             }
-            case MASTER_SOCKET -> masterSockets.add(argument(word));
+            case MASTER_SOCKET -> masterSockets.add(argument(token));
             case TRANSFER -> {
                 flags.add(option);
-                formerSocket = Optional.of(argument(word));
+                formerSocket = Optional.of(argument(token));
             }
             case FINISH, TERMINATE -> {
                 flags.add(option);
-                takePids();
+                parsePids();
             }
             case CHECK,
                     VERSION,
@@ -125,18 +125,18 @@ final class HaproxyCommandLine {
         }
     }
 
-    private void debug(String word) {
-        if (word.equals("-d")) {
+    private void debug(String token) {
+        if (token.equals("-d")) {
             flags.add(HaproxyOption.DEBUG);
         } else {
-            debugFlags.add(word);
+            debugFlags.add(token);
         }
     }
 
     /** Consumes the PIDs that follow, as in {@code -sf $(cat pidfile)}; there may be none. */
-    private void takePids() throws UsageException {
-        while (next < words.size() && words.get(next).matches("[0-9]{1,9}")) {
-            int pid = Integer.parseInt(words.get(next++));
+    private void parsePids() throws UsageException {
+        while (next < tokens.size() && tokens.get(next).matches("[0-9]{1,9}")) {
+            int pid = Integer.parseInt(tokens.get(next++));
             if (pid == 0) { // For kill(2), 0 means the caller's whole process group.
                 throw new UsageException("0 is not the id of a process");
             }
@@ -145,10 +145,10 @@ final class HaproxyCommandLine {
     }
 
     private String argument(String option) throws UsageException {
-        if (next == words.size()) {
+        if (next == tokens.size()) {
             throw new UsageException("option '" + option + "' needs an argument");
         }
-        return words.get(next++);
+        return tokens.get(next++);
     }
 
     private int number(String option) throws UsageException {

@@ -35,12 +35,12 @@ enum HaproxyOption {
 
     private final String name;
     private final String parameter;
-    private final String meaning;
+    private final String description;
 
-    HaproxyOption(String name, String parameter, String meaning) {
+    HaproxyOption(String name, String parameter, String description) {
         this.name = name;
         this.parameter = parameter;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     /** Returns the option as typed, such as {@code "-f"}. */
@@ -53,7 +53,7 @@ enum HaproxyOption {
         return parameter;
     }
 
-    String meaning() {
-        return meaning;
+    String description() {
+        return description;
     }
 }

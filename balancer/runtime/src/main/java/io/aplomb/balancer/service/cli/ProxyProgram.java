@@ -73,9 +73,9 @@ public interface ProxyProgram {
         Reload reload();
 
         /** Drops the privileges that only startup needed ({@code user}, {@code group}), then starts the programs. Call once, after the pid file is written. @return warnings for the operator @throws StartException if the user or group cannot be changed */
-        List<Notice> settle() throws StartException;
+        List<Notice> finishStartup() throws StartException;
 
-        /** Opens the master socket, which reloads do not affect. Call before {@link #settle}. @param bind an address and bind options, separated by commas @throws StartException if it is invalid or cannot be opened */
+        /** Opens the master socket, which reloads do not affect. Call before {@link #finishStartup}. @param bind an address and bind options, separated by commas @throws StartException if it is invalid or cannot be opened */
         void listenForMaster(String bind, MasterControl control) throws StartException;
 
         /** Returns the processes of the {@code program} sections. */
@@ -85,7 +85,7 @@ public interface ProxyProgram {
         int exitStatus();
 
         /** Pauses or resumes accepting on all frontends. */
-        void accept(boolean wanted);
+        void accept(boolean enabled);
 
         /** Closes the listeners and stops after the last connection. Returns immediately. */
         void drain();
@@ -123,7 +123,7 @@ public interface ProxyProgram {
         public static String lines(List<Notice> notices) {
             return notices.stream()
                     .filter(notice -> notice.severity() != Severity.DIAG)
-                    .map(notice -> Terminal.form(notice) + "\n")
+                    .map(notice -> ProxyTerminal.format(notice) + "\n")
                     .collect(Collectors.joining());
         }
     }

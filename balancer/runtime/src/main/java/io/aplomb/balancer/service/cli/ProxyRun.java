@@ -60,12 +60,12 @@ public final class ProxyRun {
     }
 
     /** Runs with the arguments after {@code aplomb proxy} and returns the exit code. */
-    public int run(List<String> words) {
-        Terminal terminal = new Terminal(out, err, version);
+    public int run(List<String> argv) {
+        ProxyTerminal terminal = new ProxyTerminal(out, err, version);
         try {
-            return run(HaproxyCommandLine.parse(words), terminal);
-        } catch (UsageException wrong) {
-            terminal.raw("aplomb proxy: " + wrong.getMessage());
+            return run(HaproxyCommandLine.parse(argv), terminal);
+        } catch (UsageException invalid) {
+            terminal.raw("aplomb proxy: " + invalid.getMessage());
             terminal.raw(ProxyUsage.text());
             return FAILED;
         } catch (ConfigurationFiles.MissingException missing) {
@@ -74,7 +74,7 @@ public final class ProxyRun {
         }
     }
 
-    private int run(HaproxyArguments arguments, Terminal terminal)
+    private int run(HaproxyArguments arguments, ProxyTerminal terminal)
             throws UsageException, ConfigurationFiles.MissingException {
         if (arguments.has(HaproxyOption.VERSION) || arguments.has(HaproxyOption.VERSION_FULL)) {
             ProxyUsage.version(version, arguments.has(HaproxyOption.VERSION_FULL))
@@ -102,7 +102,7 @@ public final class ProxyRun {
     }
 
     /** Implements {@code -cc}. */
-    private int evaluate(String condition, Terminal terminal) {
+    private int evaluate(String condition, ProxyTerminal terminal) {
         Diagnostics diagnostics = new Diagnostics();
         boolean holds = ConfigReader.holds(condition, ReadOptions.of(environment), diagnostics);
         if (diagnostics.hasErrors()) {
@@ -132,7 +132,7 @@ public final class ProxyRun {
     }
 
     private int run(
-            ProxyProgram program, HaproxyArguments arguments, Setup setup, Terminal terminal) {
+            ProxyProgram program, HaproxyArguments arguments, Setup setup, ProxyTerminal terminal) {
         Optional<Daemon.Child> child = Daemon.child(environment);
         boolean mayDaemonize =
                 child.isEmpty() && !arguments.foreground() && !arguments.has(HaproxyOption.CHECK);
@@ -145,9 +145,9 @@ public final class ProxyRun {
             return daemonize(terminal); // The child prints the notices.
         }
         terminal.notices(loaded.notices());
-        Optional<String> objection = objection(arguments, loaded);
-        if (objection.isPresent()) {
-            terminal.alert("config : " + objection.get());
+        Optional<String> fatalError = fatalError(arguments, loaded);
+        if (fatalError.isPresent()) {
+            terminal.alert("config : " + fatalError.get());
             return FAILED;
         }
         if (arguments.has(HaproxyOption.CHECK)) {
@@ -160,26 +160,26 @@ public final class ProxyRun {
         return serve(loaded, arguments, pidFile(arguments, setup, loaded), child, terminal);
     }
 
-    private static int checked(Loaded loaded, Terminal terminal) {
+    private static int checked(Loaded loaded, ProxyTerminal terminal) {
         Optional<String> unusable = loaded.unusableCertificate();
         if (unusable.isPresent()) {
             terminal.alert("config : " + unusable.get());
             return FAILED;
         }
         if (!loaded.listens()) {
-            terminal.say(
+            terminal.println(
                     "Configuration file has no error but will not start (no listener) => exit(2).",
                     false);
             return NOT_STARTABLE;
         }
         if (!loaded.notices().isEmpty()) {
-            terminal.say("Warnings were found.", false);
+            terminal.println("Warnings were found.", false);
         }
-        terminal.say("Configuration file is valid", false);
+        terminal.println("Configuration file is valid", false);
         return OK;
     }
 
-    private static Optional<String> objection(HaproxyArguments arguments, Loaded loaded) {
+    private static Optional<String> fatalError(HaproxyArguments arguments, Loaded loaded) {
         if (!loaded.valid()) {
             return Optional.of("Fatal errors found in configuration.");
         }
@@ -196,11 +196,11 @@ public final class ProxyRun {
         return arguments.pidFile().map(setup.directory()::resolve).or(loaded::pidFile);
     }
 
-    private static int daemonize(Terminal terminal) {
+    private static int daemonize(ProxyTerminal terminal) {
         try {
             return switch (Daemon.launch()) {
-                case Daemon.Outcome.Ready _ -> OK;
-                case Daemon.Outcome.Failed(String reason) -> {
+                case Daemon.LaunchResult.Ready _ -> OK;
+                case Daemon.LaunchResult.Failed(String reason) -> {
                     if (!reason.isEmpty()) {
                         terminal.alert(reason);
                     }
@@ -218,7 +218,7 @@ public final class ProxyRun {
             HaproxyArguments arguments,
             Optional<Path> pidFile,
             Optional<Daemon.Child> child,
-            Terminal terminal) {
+            ProxyTerminal terminal) {
         ProcessSignals requests = signals.get();
         if (arguments.master() || loaded.master()) {
             requests.exitAsMaster();
@@ -234,18 +234,18 @@ public final class ProxyRun {
                 arguments.has(HaproxyOption.MASTER_SYSTEMD)
                         ? Optional.of(new SystemdNotifier(environment))
                         : Optional.empty();
-        Reloads reloads = new Reloads(running, terminal, systemd, loaded.notices());
+        ReloadCoordinator reloads = new ReloadCoordinator(running, terminal, systemd, loaded.notices());
         try {
             if (pidFile.isPresent()) {
                 PidFile.write(pidFile.get());
             }
             // Must precede dropping privileges, after which the kernel refuses it.
-            ProcessName.take();
+            ProcessName.apply();
             for (String bind : arguments.masterSockets()) {
                 running.listenForMaster(bind, reloads);
             }
-            FormerProcesses.end(arguments);
-            terminal.notices(running.settle());
+            OldProcesses.stop(arguments);
+            terminal.notices(running.finishStartup());
             if (child.isPresent()) {
                 child.get().ready();
             }
@@ -255,12 +255,12 @@ public final class ProxyRun {
             running.stop();
             return FAILED;
         }
-        return new Steering(running, requests, reloads).untilEnd();
+        return new SignalLoop(running, requests, reloads).runUntilStopped();
     }
 
     /** Applies signal requests to the running proxy, one at a time. */
-    private record Steering(Running running, ProcessSignals requests, Reloads reloads) {
-        int untilEnd() {
+    private record SignalLoop(Running running, ProcessSignals requests, ReloadCoordinator reloads) {
+        int runUntilStopped() {
             Thread.ofPlatform().daemon().name("await-end").start(this::reportEnd);
             try {
                 while (true) {
@@ -284,7 +284,7 @@ public final class ProxyRun {
                         }
                     }
                 }
-            } catch (InterruptedException asked) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 running.stop();
                 return FAILED;
@@ -295,7 +295,7 @@ public final class ProxyRun {
             try {
                 running.awaitEnd();
                 requests.request(ProcessSignals.Request.ENDED);
-            } catch (InterruptedException processEnds) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         }

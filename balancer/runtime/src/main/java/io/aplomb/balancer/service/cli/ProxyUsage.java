@@ -17,7 +17,7 @@ public final class ProxyUsage {
                 new StringBuilder("Usage: aplomb proxy [-f FILE|DIR]... [options] [-- FILE...]\n");
         for (HaproxyOption option : HaproxyOption.values()) {
             String left = (option.option() + " " + option.parameter()).strip();
-            text.append("  %-14s %s%n".formatted(left, option.meaning()));
+            text.append("  %-14s %s%n".formatted(left, option.description()));
         }
         text.append(
                 "  %-14s %s"

@@ -34,7 +34,7 @@ import org.shredzone.acme4j.exception.AcmeException;
 final class CertificateOrder {
 
     /** Maximum wait for each step that the certificate authority performs. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
 
     /** Longest {@code Retry-After} that is honoured, because a waiting order delays the orders of other certificates. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
@@ -47,10 +47,10 @@ final class CertificateOrder {
 
     private final AcmeCertificate wanted;
     private final AcmeAuthority authority;
-    private final Proofs proofs;
+    private final ChallengeResponses responses;
 
-    CertificateOrder(AcmeCertificate wanted, Proofs proofs) {
-        this.proofs = proofs;
+    CertificateOrder(AcmeCertificate wanted, ChallengeResponses responses) {
+        this.responses = responses;
         this.wanted = wanted;
         this.authority = wanted.authority();
     }
@@ -75,8 +75,8 @@ final class CertificateOrder {
         for (Authorization name : order.getAuthorizations()) {
             if (name.getStatus() != Status.VALID) {
                 switch (authority.challenge()) {
-                    case HTTP_01 -> proveByHttp(name);
-                    case TLS_ALPN_01 -> proveByTls(name);
+                    case HTTP_01 -> completeHttpChallenge(name);
+                    case TLS_ALPN_01 -> completeTlsChallenge(name);
                 }
             }
         }
@@ -90,7 +90,7 @@ final class CertificateOrder {
     /** Polls a resource with exponential backoff, or at the {@code Retry-After} time if the authority sends one. @return the expected status, or the current status on failure or timeout */
     private static Status await(PollableResource step, Status wanted)
             throws AcmeException, InterruptedException {
-        Instant end = Instant.now().plus(PATIENCE);
+        Instant end = Instant.now().plus(STEP_TIMEOUT);
         Duration pause = FIRST_PAUSE;
         while (true) {
             Thread.sleep(pause);
@@ -160,7 +160,7 @@ final class CertificateOrder {
     }
 
     /** Completes an HTTP-01 challenge, in which the authority fetches a token from the domain (RFC 8555 section 8.3). */
-    private void proveByHttp(Authorization name) throws AcmeException, InterruptedException {
+    private void completeHttpChallenge(Authorization name) throws AcmeException, InterruptedException {
         String domain = name.getIdentifier().getDomain();
         Http01Challenge challenge =
                 name.findChallenge(Http01Challenge.class)
@@ -169,7 +169,7 @@ final class CertificateOrder {
         String token = challenge.getToken();
         String thumbprint = challenge.getAuthorization().substring(token.length() + 1);
         try {
-            proofs.show(token, thumbprint);
+            responses.publish(token, thumbprint);
         } catch (BadPatternException impossible) {
             throw new AcmeException("cannot add the token to the map: " + impossible.reason(), impossible);
         }
@@ -177,7 +177,7 @@ final class CertificateOrder {
     }
 
     /** Completes a TLS-ALPN-01 challenge by serving a validation certificate on every TLS listener (RFC 8737 section 3). */
-    private void proveByTls(Authorization name)
+    private void completeTlsChallenge(Authorization name)
             throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
         String domain = name.getIdentifier().getDomain();
         TlsAlpn01Challenge challenge =
@@ -187,7 +187,7 @@ final class CertificateOrder {
                                         new AcmeException(
                                                 "tls-alpn-01 is not offered for " + domain));
         KeyPair keys = newKeys(new KeyKind.Rsa(CHALLENGE_KEY_BITS));
-        proofs.show(
+        responses.publish(
                 domain, challenge.createCertificate(keys, name.getIdentifier()), keys.getPrivate());
         validate(name, challenge);
     }
@@ -199,7 +199,7 @@ final class CertificateOrder {
             challenge.trigger();
             found = await(name, Status.VALID);
         } finally {
-            proofs.withdraw();
+            responses.withdraw();
         }
         if (found != Status.VALID) {
             challenge.fetch();

@@ -17,13 +17,13 @@ public final class CertificateRenewals implements AutoCloseable {
     /** Limit on concurrent orders, so that an authority does not receive hundreds at once. */
     private static final int MAX_ORDERS = 4;
 
-    private static final String HEAD =
+    private static final String STATUS_HEADER =
             "# certificate\tsection\tstate\texpiration date (UTC)\texpires in\t"
                     + "scheduled date (UTC)\tscheduled in\n";
 
     private final InstantSource clock;
-    private final Semaphore turns = new Semaphore(MAX_ORDERS);
-    private volatile List<Renewal> renewals = List.of();
+    private final Semaphore orderPermits = new Semaphore(MAX_ORDERS);
+    private volatile List<CertificateRenewal> renewals = List.of();
 
     /** Creates an idle instance; renewals start with {@link #use}. */
     public CertificateRenewals(InstantSource clock) {
@@ -32,23 +32,23 @@ public final class CertificateRenewals implements AutoCloseable {
 
     /** Starts ordering the certificates that are missing or about to expire. Renewals that the previous configuration also required continue uninterrupted. @param contexts the TLS contexts in which new certificates are installed */
     public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
-        List<Renewal> former = new ArrayList<>(renewals);
-        List<Renewal> next = new ArrayList<>();
+        List<CertificateRenewal> previous = new ArrayList<>(renewals);
+        List<CertificateRenewal> next = new ArrayList<>();
         for (AcmeCertificate wanted : certificates) {
-            next.add(takeOrStart(former, wanted, contexts));
+            next.add(reuseOrStart(previous, wanted, contexts));
         }
         renewals = List.copyOf(next);
-        stop(former);
+        stop(previous);
     }
 
-    private Renewal takeOrStart(
-            List<Renewal> former, AcmeCertificate wanted, LoadedTlsContexts contexts) {
-        for (int i = 0; i < former.size(); i++) {
-            if (former.get(i).follow(wanted, contexts)) {
-                return former.remove(i);
+    private CertificateRenewal reuseOrStart(
+            List<CertificateRenewal> previous, AcmeCertificate wanted, LoadedTlsContexts contexts) {
+        for (int i = 0; i < previous.size(); i++) {
+            if (previous.get(i).tryReconfigure(wanted, contexts)) {
+                return previous.remove(i);
             }
         }
-        Renewal renewal = new Renewal(wanted, contexts, clock, turns);
+        CertificateRenewal renewal = new CertificateRenewal(wanted, contexts, clock, orderPermits);
         renewal.start();
         return renewal;
     }
@@ -56,16 +56,16 @@ public final class CertificateRenewals implements AutoCloseable {
     /** Returns the output of {@code acme status} in the format of HAProxy 3.2. */
     public String status() {
         Instant now = clock.instant();
-        StringBuilder out = new StringBuilder(HEAD);
-        for (Renewal renewal : renewals) {
-            Renewal.State state = renewal.state();
+        StringBuilder out = new StringBuilder(STATUS_HEADER);
+        for (CertificateRenewal renewal : renewals) {
+            CertificateRenewal.State state = renewal.state();
             out.append(state.certificate().file()).append('\t');
             out.append(state.certificate().authority().name()).append('\t');
             out.append(state.running() ? "Running" : "Scheduled").append('\t');
             out.append(date(state.expires())).append('\t');
-            out.append(left(now, state.expires())).append('\t');
+            out.append(formatRemaining(now, state.expires())).append('\t');
             out.append(date(state.due())).append('\t');
-            out.append(left(now, state.due())).append('\n');
+            out.append(formatRemaining(now, state.due())).append('\n');
         }
         return out.toString();
     }
@@ -76,9 +76,9 @@ public final class CertificateRenewals implements AutoCloseable {
                 : time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private static String left(Instant now, @Nullable Instant time) {
-        Duration left = time == null ? Duration.ZERO : Duration.between(now, time);
-        Duration shown = left.isNegative() ? Duration.ZERO : left;
+    private static String formatRemaining(Instant now, @Nullable Instant time) {
+        Duration remaining = time == null ? Duration.ZERO : Duration.between(now, time);
+        Duration shown = remaining.isNegative() ? Duration.ZERO : remaining;
         return "%dd %dh%02dm%02ds"
                 .formatted(
                         shown.toDays(),
@@ -88,17 +88,17 @@ public final class CertificateRenewals implements AutoCloseable {
     }
 
     /** Runs {@code acme renew FILE} and returns the response. */
-    public String renew(List<String> rest) {
-        if (rest.isEmpty()) {
+    public String renew(List<String> arguments) {
+        if (arguments.isEmpty()) {
             return "'acme renew' expects a certificate name\n";
         }
-        for (Renewal renewal : renewals) {
-            if (renewal.state().certificate().file().equals(rest.getFirst())) {
-                renewal.hurry();
+        for (CertificateRenewal renewal : renewals) {
+            if (renewal.state().certificate().file().equals(arguments.getFirst())) {
+                renewal.renewNow();
                 return "";
             }
         }
-        return "Can't find the certificate '" + rest.getFirst() + "' among those with 'acme'!\n";
+        return "Can't find the certificate '" + arguments.getFirst() + "' among those with 'acme'!\n";
     }
 
     @Override
@@ -106,9 +106,9 @@ public final class CertificateRenewals implements AutoCloseable {
         stop(renewals);
     }
 
-    private static void stop(List<Renewal> unwanted) {
+    private static void stop(List<CertificateRenewal> unwanted) {
         // Not a method reference, which would load acme4j even when ACME is not configured.
-        for (Renewal renewal : unwanted) {
+        for (CertificateRenewal renewal : unwanted) {
             renewal.stop();
         }
     }

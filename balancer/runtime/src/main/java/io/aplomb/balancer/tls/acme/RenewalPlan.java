@@ -9,14 +9,14 @@ record RenewalPlan(
         @Nullable Instant from, Instant until, int failures, @Nullable Instant notBefore) {
 
     /** A certificate is renewed when one third of its lifetime remains: 30 of 90 days, 2 of 6. */
-    private static final int PART_LEFT = 3;
+    private static final int REMAINING_LIFETIME_DIVISOR = 3;
 
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(5);
 
     /** Some authorities limit failures per hour and per week; one attempt per day stays below these limits. */
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
-    private static final Duration LEAST_INTERVAL = Duration.ofHours(1);
+    private static final Duration MIN_INTERVAL = Duration.ofHours(1);
 
     private static final int DOUBLINGS = 10;
 
@@ -34,7 +34,7 @@ record RenewalPlan(
         Instant wanted =
                 from == null
                         ? Instant.EPOCH
-                        : until.minus(Duration.between(from, until).dividedBy(PART_LEFT));
+                        : until.minus(Duration.between(from, until).dividedBy(REMAINING_LIFETIME_DIVISOR));
         return notBefore != null && notBefore.isAfter(wanted) ? notBefore : wanted;
     }
 
@@ -53,11 +53,11 @@ record RenewalPlan(
     RenewalPlan issuedAt(Instant now) {
         return due().isAfter(now)
                 ? this
-                : new RenewalPlan(from, until, 0, now.plus(LEAST_INTERVAL));
+                : new RenewalPlan(from, until, 0, now.plus(MIN_INTERVAL));
     }
 
     /** Returns a schedule that is due immediately, for a manual renewal. */
-    RenewalPlan hurried() {
+    RenewalPlan dueNow() {
         return new RenewalPlan(null, until, failures, null);
     }
 }

@@ -37,7 +37,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
 
     private final HttpClientSettings settings;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Semaphore places = new Semaphore(MAX_TUNNELS);
+    private final Semaphore tunnelPermits = new Semaphore(MAX_TUNNELS);
     private final Map<String, Proxy> proxies = new ConcurrentHashMap<>();
 
     ResolvingTunnel(HttpClientSettings settings) {
@@ -73,7 +73,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
     private void accept(ServerSocket listener, URI target) {
         try (listener) {
             while (true) {
-                places.acquire();
+                tunnelPermits.acquire();
                 Socket client = listener.accept();
                 threads.execute(() -> serve(client, target));
             }
@@ -94,18 +94,18 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         } catch (IOException | RejectedExecutionException failure) {
             LOG.warn("no connection to {}: {}", target.getAuthority(), failure.getMessage());
         } finally {
-            places.release();
+            tunnelPermits.release();
         }
     }
 
     private static void skipHead(InputStream in) throws IOException {
         int lastFour = 0;
         for (int count = 0; lastFour != END_OF_HEAD; count++) {
-            int octet = in.read();
-            if (octet < 0 || count == MAX_HEAD_BYTES) {
+            int next = in.read();
+            if (next < 0 || count == MAX_HEAD_BYTES) {
                 throw new IOException("incomplete or oversized CONNECT request");
             }
-            lastFour = lastFour << Byte.SIZE | octet;
+            lastFour = lastFour << Byte.SIZE | next;
         }
     }
 

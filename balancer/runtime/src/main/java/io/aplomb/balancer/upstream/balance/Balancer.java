@@ -16,12 +16,12 @@ public interface Balancer<C extends Candidate> {
     @Nullable C pick(Selection selection);
 
     /** Returns whether unusable servers keep their keys or turns. If so, {@link #update} must receive all servers of the group. */
-    default boolean keepsPlaces() {
+    default boolean retainsUnusableServers() {
         return false;
     }
 
     /** Returns whether the owner must call {@link #released}. */
-    default boolean followsLoad() {
+    default boolean tracksLoad() {
         return false;
     }
 

@@ -71,17 +71,17 @@ public final class Balancers {
 
     /** Creates nginx's {@code ip-hash} algorithm. The caller sets the client address as the key. */
     public static <C extends Candidate> Balancer<C> addressHash() {
-        return new KeyPathBalancer<>(new ShareKeyPath.OfAddress());
+        return new ProbingHashBalancer<>(new WeightedProbeSequence.OfAddress());
     }
 
     /** Creates {@code hash-type memcached}, which is nginx's {@code hash KEY}. */
     public static <C extends Candidate> Balancer<C> memcachedHash() {
-        return new KeyPathBalancer<>(new ShareKeyPath.OfKey());
+        return new ProbingHashBalancer<>(new WeightedProbeSequence.OfKey());
     }
 
     /** Creates {@code hash-type ketama}, which is nginx's {@code hash KEY consistent}. */
     public static <C extends Candidate> Balancer<C> ketamaHash() {
-        return new KeyPathBalancer<>(new KetamaKeyPath());
+        return new ProbingHashBalancer<>(new KetamaProbeSequence());
     }
 
     /** Creates the {@code random(draws)} algorithm. @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound */

@@ -28,7 +28,7 @@ final class ConsistentHashBalancer<C extends Candidate> implements Balancer<C> {
     public @Nullable C pick(Selection selection) {
         return selection.hasKey()
                 ? ring.byHash(keyHash.of(selection), selection)
-                : ring.inTurn(selection);
+                : ring.nextInRotation(selection);
     }
 
     @Override

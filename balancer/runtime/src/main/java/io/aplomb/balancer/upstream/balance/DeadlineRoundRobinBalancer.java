@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     /** Servers with a deadline in this round. */
-    private final PriorityQueue<Turn> begun = new PriorityQueue<>(Turn::byDeadline);
+    private final PriorityQueue<Turn> scheduled = new PriorityQueue<>(Turn::byDeadline);
 
     /** Servers that have not had a turn in this round yet. */
     private PriorityQueue<Turn> waiting = new PriorityQueue<>(Turn::byWeight);
@@ -21,7 +21,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
     private PriorityQueue<Turn> finished = new PriorityQueue<>(Turn::byWeight);
 
     /** Servers skipped during the current selection; otherwise empty. */
-    private final Deque<Turn> passedOver = new ArrayDeque<>();
+    private final Deque<Turn> skipped = new ArrayDeque<>();
 
     private Map<C, Turn> turns = Map.of();
     private long totalWeight;
@@ -39,7 +39,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         int weight;
 
         long due;
-        long formerDue;
+        long previousDue;
 
         /** Accumulated remainder of the divisions by the weight. */
         long remainder;
@@ -72,25 +72,25 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         }
 
         void schedule() {
-            join(due < Math.min(roundLength, totalWeight) ? begun : finished);
+            join(due < Math.min(roundLength, totalWeight) ? scheduled : finished);
         }
 
-        void spend() {
-            formerDue = due;
+        void advance() {
+            previousDue = due;
             remainder += totalWeight;
             due += remainder / weight;
             remainder %= weight;
             position++;
         }
 
-        void reweigh(int wanted) {
+        void changeWeight(int wanted) {
             if (wanted == weight) {
                 return;
             }
             boolean returns = weight == 0;
             boolean waited =
                     !returns
-                            && !begun.remove(this)
+                            && !scheduled.remove(this)
                             && !finished.remove(this)
                             && waiting.remove(this);
             totalWeight += wanted - weight;
@@ -105,7 +105,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
                 schedule();
             } else {
                 long interval = totalWeight / weight;
-                long sooner = Math.min(due, formerDue + interval);
+                long sooner = Math.min(due, previousDue + interval);
                 due = sooner > position + 1 ? sooner : position + interval;
                 remainder = 0;
                 schedule();
@@ -115,17 +115,17 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
 
     @Override
     public void update(List<? extends C> candidates) {
-        Map<C, Turn> former = new HashMap<>(turns);
+        Map<C, Turn> previous = new HashMap<>(turns);
         turns = new HashMap<>();
         for (C candidate : candidates) {
-            Turn known = former.remove(candidate);
+            Turn known = previous.remove(candidate);
             Turn turn = known == null ? new Turn(candidate) : known;
             turns.put(candidate, turn);
-            turn.reweigh(candidate.usable() ? candidate.effectiveWeight() : 0);
+            turn.changeWeight(candidate.usable() ? candidate.effectiveWeight() : 0);
         }
-        former.values().forEach(gone -> gone.reweigh(0));
+        previous.values().forEach(removed -> removed.changeWeight(0));
         if (roundLength == 0) {
-            beginRound();
+            startRound();
         }
     }
 
@@ -134,11 +134,11 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         if (totalWeight == 0) {
             return null;
         }
-        Turn chosen = nextWithRoom(selection);
+        Turn chosen = nextAvailable(selection);
         boolean roundEnded = chosen == null;
         if (roundEnded) {
-            beginRound();
-            chosen = nextWithRoom(selection);
+            startRound();
+            chosen = nextAvailable(selection);
         }
         if (chosen == null) {
             chosen = takeAvoided();
@@ -146,7 +146,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         if (chosen != null) {
             chosen.schedule();
         }
-        for (Turn turn = passedOver.poll(); turn != null; turn = passedOver.poll()) {
+        for (Turn turn = skipped.poll(); turn != null; turn = skipped.poll()) {
             if (roundEnded) {
                 turn.join(waiting);
             } else {
@@ -156,7 +156,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         return chosen == null ? null : chosen.candidate;
     }
 
-    private void beginRound() {
+    private void startRound() {
         PriorityQueue<Turn> empty = waiting;
         waiting = finished;
         finished = empty;
@@ -165,21 +165,21 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
     }
 
     /** Returns the next server that is neither saturated nor avoided, or null if the round ends first. */
-    private @Nullable Turn nextWithRoom(Selection selection) {
+    private @Nullable Turn nextAvailable(Selection selection) {
         for (Turn turn = next(); turn != null; turn = next()) {
-            turn.spend();
+            turn.advance();
             if (!turn.candidate.saturated() && !selection.avoids(turn.candidate)) {
                 return turn;
             }
-            passedOver.push(turn);
+            skipped.push(turn);
         }
         return null;
     }
 
     private @Nullable Turn next() {
-        Turn earliest = begun.peek();
+        Turn earliest = scheduled.peek();
         if (waiting.isEmpty() || (earliest != null && earliest.due <= position)) {
-            return begun.poll();
+            return scheduled.poll();
         }
         Turn heaviest = waiting.remove();
         heaviest.due = position;
@@ -189,16 +189,16 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
 
     private @Nullable Turn takeAvoided() {
         Turn avoided =
-                passedOver.stream()
+                skipped.stream()
                         .filter(turn -> !turn.candidate.saturated())
                         .findFirst()
                         .orElse(null);
-        passedOver.remove(avoided);
+        skipped.remove(avoided);
         return avoided;
     }
 
     @Override
-    public boolean keepsPlaces() {
+    public boolean retainsUnusableServers() {
         return true;
     }
 

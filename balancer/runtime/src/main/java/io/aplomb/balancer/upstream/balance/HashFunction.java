@@ -30,16 +30,16 @@ public enum HashFunction {
         int hash(byte[] bytes, int offset, int length) {
             int left = 0xa53c965a;
             int right = 0x5ca6953a;
-            int leftTurn = 6;
-            int rightTurn = 18;
+            int leftRotation = 6;
+            int rightRotation = 18;
             for (int i = offset; i < offset + length; i++) {
                 int value = bytes[i] & 0xff;
-                int turned = Integer.rotateLeft(~(right + value), leftTurn);
-                right = Integer.rotateLeft(~(left ^ value), rightTurn);
-                left = turned;
+                int rotated = Integer.rotateLeft(~(right + value), leftRotation);
+                right = Integer.rotateLeft(~(left ^ value), rightRotation);
+                left = rotated;
                 int mix = ((left >>> 16) ^ right) & 0xffff;
-                leftTurn = mix & 0x1f;
-                rightTurn = mix >>> 11;
+                leftRotation = mix & 0x1f;
+                rightRotation = mix >>> 11;
             }
             return left ^ right;
         }

@@ -14,7 +14,7 @@ final class HashRing<C extends Candidate> {
     /** The servers whose requests count towards the total load; null means those on the ring. */
     private @Nullable List<C> loaded;
 
-    private long[] places = {};
+    private long[] points = {};
     private long[] weightUpTo = {};
 
     /** Index of the point last used for a request without a key, or -1. */
@@ -25,22 +25,22 @@ final class HashRing<C extends Candidate> {
     }
 
     void rebuild(List<? extends C> candidates) {
-        long[] former = places;
-        servers = new ArrayList<>(Usable.<C>of(candidates));
+        long[] oldPoints = points;
+        servers = new ArrayList<>(UsableCandidates.<C>of(candidates));
         weightUpTo = new long[servers.size() + 1];
         for (int i = 0; i < servers.size(); i++) {
             weightUpTo[i + 1] = weightUpTo[i] + servers.get(i).effectiveWeight();
         }
-        places = new long[(int) weightUpTo[servers.size()]];
+        points = new long[(int) weightUpTo[servers.size()]];
         int at = 0;
         for (int i = 0; i < servers.size(); i++) {
             C server = servers.get(i);
             for (int node = 0; node < server.effectiveWeight(); node++) {
-                places[at++] = place(HashFunction.avalanche(server.hashKey() + node), i);
+                points[at++] = packPoint(HashFunction.avalanche(server.hashKey() + node), i);
             }
         }
-        Arrays.sort(places);
-        cursor = cursor < 0 ? -1 : survivor(former, cursor);
+        Arrays.sort(points);
+        cursor = cursor < 0 ? -1 : survivor(oldPoints, cursor);
     }
 
     void loadOf(List<? extends C> all) {
@@ -48,11 +48,11 @@ final class HashRing<C extends Candidate> {
     }
 
     /** Returns the new index of a point of the previous ring, or of the next point that still exists, or -1. */
-    private int survivor(long[] former, int from) {
-        for (int step = 0; step < former.length && places.length > 0; step++) {
-            int position = position(former[(from + step) % former.length]);
+    private int survivor(long[] oldPoints, int from) {
+        for (int step = 0; step < oldPoints.length && points.length > 0; step++) {
+            int position = position(oldPoints[(from + step) % oldPoints.length]);
             int at = nearest(position);
-            if (position(places[at]) == position) {
+            if (position(points[at]) == position) {
                 return at;
             }
         }
@@ -60,21 +60,21 @@ final class HashRing<C extends Candidate> {
     }
 
     /** Packs a position and a server index so that the natural order of longs is the ring order. */
-    private static long place(int position, int server) {
+    private static long packPoint(int position, int server) {
         return ((long) (position ^ Integer.MIN_VALUE) << Integer.SIZE) | server;
     }
 
-    private static int position(long place) {
-        return (int) (place >> Integer.SIZE) ^ Integer.MIN_VALUE;
+    private static int position(long point) {
+        return (int) (point >> Integer.SIZE) ^ Integer.MIN_VALUE;
     }
 
     private C serverAt(int at) {
-        return servers.get((int) places[at]);
+        return servers.get((int) points[at]);
     }
 
     /** Returns the server for a hash, or the next on the ring if that one is avoided or over its share. */
     @Nullable C byHash(int hash, Selection selection) {
-        int size = places.length;
+        int size = points.length;
         if (size == 0) {
             return null;
         }
@@ -83,7 +83,7 @@ final class HashRing<C extends Candidate> {
         for (int step = 0; step < size; step++) {
             int at = (nearest + step) % size;
             C server = serverAt(at);
-            if (!selection.avoids(server) && hasShare((int) places[at], inProgress)) {
+            if (!selection.avoids(server) && isBelowShare((int) points[at], inProgress)) {
                 return server;
             }
         }
@@ -91,12 +91,12 @@ final class HashRing<C extends Candidate> {
     }
 
     private int nearest(int hash) {
-        int found = Arrays.binarySearch(places, place(hash, 0));
+        int found = Arrays.binarySearch(points, packPoint(hash, 0));
         int next = found >= 0 ? found : -found - 1;
-        next = next == places.length ? 0 : next;
-        int previous = next == 0 ? places.length - 1 : next - 1;
-        int distanceBack = hash - position(places[previous]);
-        int distanceAhead = position(places[next]) - hash;
+        next = next == points.length ? 0 : next;
+        int previous = next == 0 ? points.length - 1 : next - 1;
+        int distanceBack = hash - position(points[previous]);
+        int distanceAhead = position(points[next]) - hash;
         return Integer.compareUnsigned(distanceBack, distanceAhead) <= 0 ? previous : next;
     }
 
@@ -109,7 +109,7 @@ final class HashRing<C extends Candidate> {
         return sum;
     }
 
-    private boolean hasShare(int index, long inProgress) {
+    private boolean isBelowShare(int index, long inProgress) {
         if (balanceFactorPercent == 0) {
             return true;
         }
@@ -120,8 +120,8 @@ final class HashRing<C extends Candidate> {
     }
 
     /** Returns the next unsaturated server on the ring, for requests without a key. */
-    @Nullable C inTurn(Selection selection) {
-        int size = places.length;
+    @Nullable C nextInRotation(Selection selection) {
+        int size = points.length;
         C avoided = null;
         for (int step = 0; step < size; step++) {
             int at = (cursor + 1 + step) % size;

@@ -20,7 +20,7 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
     private List<Recent<C>> servers = List.of();
     private long changes;
 
-    private static final class Recent<C extends Candidate> extends Usable.Entry<C> {
+    private static final class Recent<C extends Candidate> extends UsableCandidates.Entry<C> {
         long lastChange;
 
         Recent(C candidate, long lastChange) {
@@ -41,22 +41,22 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
 
     @Override
     public void update(List<? extends C> candidates) {
-        Map<Integer, Long> former = new HashMap<>();
+        Map<Integer, Long> previous = new HashMap<>();
         for (Recent<C> server : servers) {
             if (server.weight == server.candidate.effectiveWeight()) {
-                former.put(server.candidate.id(), server.lastChange);
+                previous.put(server.candidate.id(), server.lastChange);
             }
         }
         var next = new ArrayList<Recent<C>>();
-        for (C candidate : Usable.<C>of(candidates)) {
-            next.add(new Recent<>(candidate, former.getOrDefault(candidate.id(), ++changes)));
+        for (C candidate : UsableCandidates.<C>of(candidates)) {
+            next.add(new Recent<>(candidate, previous.getOrDefault(candidate.id(), ++changes)));
         }
         servers = next;
     }
 
     @Override
     public @Nullable C pick(Selection selection) {
-        Recent<C> chosen = Usable.best(servers, selection, this::better);
+        Recent<C> chosen = UsableCandidates.best(servers, selection, this::better);
         if (chosen == null) {
             return null;
         }
@@ -65,7 +65,7 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     @Override
-    public boolean followsLoad() {
+    public boolean tracksLoad() {
         return true;
     }
 

@@ -9,7 +9,7 @@ final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
     private final Function<C, MovingAverage> times;
     private List<Timed<C>> servers = List.of();
 
-    private static final class Timed<C extends Candidate> extends Usable.Entry<C> {
+    private static final class Timed<C extends Candidate> extends UsableCandidates.Entry<C> {
         double cost;
 
         Timed(C candidate) {
@@ -23,7 +23,7 @@ final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
 
     @Override
     public void update(List<? extends C> candidates) {
-        servers = Usable.<C>of(candidates).stream().map(Timed<C>::new).toList();
+        servers = UsableCandidates.<C>of(candidates).stream().map(Timed<C>::new).toList();
     }
 
     @Override
@@ -35,7 +35,7 @@ final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
         for (Timed<C> server : servers) {
             server.cost = delay(server.candidate, slowest, selection.nowMs()) / server.weight;
         }
-        Timed<C> chosen = Usable.best(servers, selection, (one, best) -> one.cost < best.cost);
+        Timed<C> chosen = UsableCandidates.best(servers, selection, (one, best) -> one.cost < best.cost);
         return chosen == null ? null : chosen.candidate;
     }
 

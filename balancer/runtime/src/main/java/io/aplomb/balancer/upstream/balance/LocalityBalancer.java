@@ -22,11 +22,11 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     private final long expireAfterMs;
     private final LeastLoadBalancer<C> leastLoad =
             new LeastLoadBalancer<>(LeastLoadBalancer.Rule.LEAST_CONNECTIONS);
-    private final LinkedHashMap<ByteBuffer, Home> homes = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<ByteBuffer, Assignment> assignments = new LinkedHashMap<>(16, 0.75f, true);
     private Map<Integer, C> servers = Map.of();
 
     /** The ids of the servers assigned to one key. */
-    private static final class Home {
+    private static final class Assignment {
         final List<Integer> serverIds = new ArrayList<>(1);
         long lastUseMs;
         long lastGrowthMs;
@@ -41,7 +41,7 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     public void update(List<? extends C> candidates) {
         leastLoad.update(candidates);
         var next = new HashMap<Integer, C>();
-        for (C candidate : Usable.<C>of(candidates)) {
+        for (C candidate : UsableCandidates.<C>of(candidates)) {
             next.put(candidate.id(), candidate);
         }
         servers = next;
@@ -55,40 +55,40 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
         }
         int from = selection.keyOffset();
         byte[] bytes = Arrays.copyOfRange(selection.keyBytes(), from, from + selection.keyLength());
-        Home home = homes.computeIfAbsent(ByteBuffer.wrap(bytes), key -> new Home());
-        home.lastUseMs = selection.nowMs();
-        C kept = atHome(home, selection);
-        return kept != null && !overloaded(kept)
-                ? settled(home, kept, selection)
-                : move(home, kept, selection);
+        Assignment assignment = assignments.computeIfAbsent(ByteBuffer.wrap(bytes), key -> new Assignment());
+        assignment.lastUseMs = selection.nowMs();
+        C assigned = bestAssigned(assignment, selection);
+        return assigned != null && !overloaded(assigned)
+                ? shrinkIfDue(assignment, assigned, selection)
+                : reassign(assignment, assigned, selection);
     }
 
     private void expire(long nowMs) {
-        var oldestFirst = homes.values().iterator();
+        var oldestFirst = assignments.values().iterator();
         while (oldestFirst.hasNext()) {
             boolean expired = nowMs - oldestFirst.next().lastUseMs >= expireAfterMs;
-            if (!expired && homes.size() <= MAX_KEYS) {
+            if (!expired && assignments.size() <= MAX_KEYS) {
                 return;
             }
             oldestFirst.remove();
         }
     }
 
-    private @Nullable C atHome(Home home, Selection selection) {
-        home.serverIds.removeIf(id -> !servers.containsKey(id));
+    private @Nullable C bestAssigned(Assignment assignment, Selection selection) {
+        assignment.serverIds.removeIf(id -> !servers.containsKey(id));
         C best = null;
-        for (Integer id : home.serverIds) {
+        for (Integer id : assignment.serverIds) {
             C server = servers.get(id);
             if (server != null
                     && !selection.avoids(server)
-                    && (best == null || load(server, best) < 0)) {
+                    && (best == null || compareLoad(server, best) < 0)) {
                 best = server;
             }
         }
         return best;
     }
 
-    private static int load(Candidate one, Candidate other) {
+    private static int compareLoad(Candidate one, Candidate other) {
         return Long.compare(
                 (long) one.activeConnections() * other.effectiveWeight(),
                 (long) other.activeConnections() * one.effectiveWeight());
@@ -111,44 +111,44 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
         return (long) server.activeConnections() * Candidate.WEIGHT_SCALE;
     }
 
-    private C settled(Home home, C kept, Selection selection) {
-        if (home.serverIds.size() > 1 && selection.nowMs() - home.lastGrowthMs >= SHRINK_AFTER_MS) {
-            Integer mostLoaded = mostLoaded(home);
-            home.serverIds.removeIf(mostLoaded::equals);
-            home.lastGrowthMs = selection.nowMs();
+    private C shrinkIfDue(Assignment assignment, C assigned, Selection selection) {
+        if (assignment.serverIds.size() > 1 && selection.nowMs() - assignment.lastGrowthMs >= SHRINK_AFTER_MS) {
+            Integer mostLoaded = mostLoaded(assignment);
+            assignment.serverIds.removeIf(mostLoaded::equals);
+            assignment.lastGrowthMs = selection.nowMs();
         }
-        return kept;
+        return assigned;
     }
 
-    private Integer mostLoaded(Home home) {
-        Integer most = home.serverIds.getFirst();
-        for (Integer id : home.serverIds) {
+    private Integer mostLoaded(Assignment assignment) {
+        Integer most = assignment.serverIds.getFirst();
+        for (Integer id : assignment.serverIds) {
             C server = servers.get(id);
             C best = servers.get(most);
-            if (server != null && best != null && load(server, best) > 0) {
+            if (server != null && best != null && compareLoad(server, best) > 0) {
                 most = id;
             }
         }
         return most;
     }
 
-    private @Nullable C move(Home home, @Nullable C kept, Selection selection) {
+    private @Nullable C reassign(Assignment assignment, @Nullable C assigned, Selection selection) {
         C chosen = leastLoad.pick(selection);
         if (chosen == null) {
-            return kept;
+            return assigned;
         }
         if (!replicated) {
-            home.serverIds.clear();
+            assignment.serverIds.clear();
         }
-        if (!home.serverIds.contains(chosen.id())) {
-            home.serverIds.add(chosen.id());
-            home.lastGrowthMs = selection.nowMs();
+        if (!assignment.serverIds.contains(chosen.id())) {
+            assignment.serverIds.add(chosen.id());
+            assignment.lastGrowthMs = selection.nowMs();
         }
         return chosen;
     }
 
     int keys() {
-        return homes.size();
+        return assignments.size();
     }
 
     @Override

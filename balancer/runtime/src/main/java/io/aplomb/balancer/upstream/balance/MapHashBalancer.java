@@ -22,7 +22,7 @@ final class MapHashBalancer<C extends Candidate> implements Balancer<C> {
     public @Nullable C pick(Selection selection) {
         return selection.hasKey()
                 ? map.byHash(keyHash.of(selection), selection)
-                : map.inTurn(selection);
+                : map.nextInRotation(selection);
     }
 
     @Override

@@ -13,7 +13,7 @@ final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
     private final Function<C, MovingAverage> loads;
     private List<Turn<C>> turns = List.of();
 
-    private static final class Turn<C extends Candidate> extends Usable.Entry<C> {
+    private static final class Turn<C extends Candidate> extends UsableCandidates.Entry<C> {
         double credit;
 
         Turn(C candidate, double credit) {
@@ -31,7 +31,7 @@ final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
         Map<Integer, Double> credits = new HashMap<>();
         turns.forEach(turn -> credits.put(turn.candidate.id(), turn.credit));
         turns =
-                Usable.<C>of(candidates).stream()
+                UsableCandidates.<C>of(candidates).stream()
                         .map(each -> new Turn<>(each, credits.getOrDefault(each.id(), 0.0)))
                         .toList();
     }
@@ -46,7 +46,7 @@ final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
                 total += share;
             }
         }
-        Turn<C> chosen = Usable.best(turns, selection, (one, best) -> one.credit > best.credit);
+        Turn<C> chosen = UsableCandidates.best(turns, selection, (one, best) -> one.credit > best.credit);
         if (chosen == null) {
             return null;
         }

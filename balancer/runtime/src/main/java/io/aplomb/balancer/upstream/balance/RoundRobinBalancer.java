@@ -13,11 +13,11 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
     private List<Turn<C>> turns = List.of();
 
     /** Whether all weights are equal, in which case a cursor suffices. */
-    private boolean even;
+    private boolean equalWeights;
 
     private int cursor;
 
-    private static final class Turn<C extends Candidate> extends Usable.Entry<C> {
+    private static final class Turn<C extends Candidate> extends UsableCandidates.Entry<C> {
         long credit;
 
         Turn(C candidate, long credit) {
@@ -28,17 +28,17 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     @Override
     public void update(List<? extends C> candidates) {
-        Map<Integer, Turn<C>> former = new HashMap<>();
+        Map<Integer, Turn<C>> previous = new HashMap<>();
         for (Turn<C> turn : turns) {
-            former.put(turn.candidate.id(), turn);
+            previous.put(turn.candidate.id(), turn);
         }
         var next = new ArrayList<Turn<C>>();
-        for (C candidate : Usable.<C>of(candidates)) {
-            Turn<C> known = former.get(candidate.id());
+        for (C candidate : UsableCandidates.<C>of(candidates)) {
+            Turn<C> known = previous.get(candidate.id());
             next.add(new Turn<>(candidate, known == null ? 0 : rescaled(known, candidate)));
         }
-        even = next.stream().mapToInt(turn -> turn.weight).distinct().count() == 1;
-        if (even) {
+        equalWeights = next.stream().mapToInt(turn -> turn.weight).distinct().count() == 1;
+        if (equalWeights) {
             keepOrder(next);
         }
         turns = next;
@@ -46,13 +46,13 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     private void keepOrder(List<Turn<C>> next) {
-        Map<Integer, Integer> places = new HashMap<>();
+        Map<Integer, Integer> positions = new HashMap<>();
         for (int i = 0; i < turns.size(); i++) {
-            places.put(turns.get((cursor + i) % turns.size()).candidate.id(), i);
+            positions.put(turns.get((cursor + i) % turns.size()).candidate.id(), i);
         }
         next.sort(
                 Comparator.comparingInt(
-                        turn -> places.getOrDefault(turn.candidate.id(), places.size())));
+                        turn -> positions.getOrDefault(turn.candidate.id(), positions.size())));
     }
 
     /** Scales a credit to the new weight so that it represents the same number of turns. */
@@ -62,14 +62,14 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     @Override
     public @Nullable C pick(Selection selection) {
-        if (even) {
-            return inTurn(selection);
+        if (equalWeights) {
+            return nextInRotation(selection);
         }
-        long total = earn(selection);
+        long total = addCredits(selection);
         if (total == 0) {
             return onlyAvoided(selection);
         }
-        Turn<C> chosen = Usable.best(turns, selection, (turn, best) -> turn.credit > best.credit);
+        Turn<C> chosen = UsableCandidates.best(turns, selection, (turn, best) -> turn.credit > best.credit);
         if (chosen == null) {
             return null;
         }
@@ -77,7 +77,7 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
         return chosen.candidate;
     }
 
-    private @Nullable C inTurn(Selection selection) {
+    private @Nullable C nextInRotation(Selection selection) {
         for (int i = 0; i < turns.size(); i++) {
             C candidate = turns.get(cursor).candidate;
             cursor = (cursor + 1) % turns.size();
@@ -88,7 +88,7 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
         return onlyAvoided(selection);
     }
 
-    private long earn(Selection selection) {
+    private long addCredits(Selection selection) {
         long total = 0;
         for (int i = 0; i < turns.size(); i++) {
             Turn<C> turn = turns.get(i);
@@ -101,7 +101,7 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     private @Nullable C onlyAvoided(Selection selection) {
-        Turn<C> avoided = Usable.best(turns, selection, (turn, best) -> false);
+        Turn<C> avoided = UsableCandidates.best(turns, selection, (turn, best) -> false);
         return avoided == null ? null : avoided.candidate;
     }
 

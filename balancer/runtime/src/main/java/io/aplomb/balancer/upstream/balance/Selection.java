@@ -8,13 +8,13 @@ public final class Selection {
 
     private static final byte[] EMPTY = {};
     private static final int NO_KEY = -1;
-    private static final int NOBODY = 0;
+    private static final int NO_SERVER = 0;
 
     private final RandomGenerator random;
     private byte[] key = EMPTY;
     private int keyOffset;
     private int keyLength = NO_KEY;
-    private int avoidedId = NOBODY;
+    private int avoidedId = NO_SERVER;
     private long nowMs;
 
     /** Creates a selection with the generator for {@code balance random}. Tests pass a seeded one. */
@@ -28,7 +28,7 @@ public final class Selection {
         key = EMPTY;
         keyOffset = 0;
         keyLength = NO_KEY;
-        avoidedId = NOBODY;
+        avoidedId = NO_SERVER;
         return this;
     }
 

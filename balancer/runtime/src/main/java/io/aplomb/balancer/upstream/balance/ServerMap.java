@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /** Static table for {@code static-rr} and {@code hash-type map-based}, in which the servers appear interleaved and in proportion to their weights. <p>The order is HAProxy's, so that keys map to the same servers. For each slot, every server's score grows by its weight. The first server with the most whole multiples of the total weight takes the slot, and the total is subtracted from its score. */
 final class ServerMap<C extends Candidate> {
 
-    private List<C> places = List.of();
+    private List<C> slots = List.of();
     private int cursor;
 
     /** Greatest common divisor of all weights seen so far, so that the cursor keeps its meaning. */
     private BigInteger divisor = BigInteger.ZERO;
 
     void rebuild(List<? extends C> candidates) {
-        List<C> servers = Usable.<C>of(candidates);
+        List<C> servers = UsableCandidates.<C>of(candidates);
         int[] weights = servers.stream().mapToInt(Candidate::effectiveWeight).toArray();
         for (int weight : weights) {
             divisor = divisor.gcd(BigInteger.valueOf(weight));
@@ -27,10 +27,10 @@ final class ServerMap<C extends Candidate> {
         }
         int[] scores = new int[weights.length];
         var next = new ArrayList<C>(total);
-        for (int place = 0; place < total; place++) {
+        for (int slot = 0; slot < total; slot++) {
             next.add(servers.get(nextServer(scores, weights, total)));
         }
-        places = next;
+        slots = next;
     }
 
     private static int nextServer(int[] scores, int[] weights, int total) {
@@ -50,29 +50,29 @@ final class ServerMap<C extends Candidate> {
 
     /** Returns the server for a hash, or the next different one if that server is avoided. */
     @Nullable C byHash(int hash, Selection selection) {
-        int size = places.size();
+        int size = slots.size();
         if (size == 0) {
             return null;
         }
         int start = Integer.remainderUnsigned(hash, size);
         for (int step = 0; step < size; step++) {
-            C server = places.get((start + step) % size);
+            C server = slots.get((start + step) % size);
             if (!selection.avoids(server)) {
                 return server;
             }
         }
-        return places.get(start);
+        return slots.get(start);
     }
 
     /** Returns the next unsaturated server; the avoided one only if there is no other. */
-    @Nullable C inTurn(Selection selection) {
-        int size = places.size();
+    @Nullable C nextInRotation(Selection selection) {
+        int size = slots.size();
         C avoided = null;
         int avoidedAt = 0;
         cursor = cursor < size ? cursor : 0;
         for (int step = 0; step < size; step++) {
             int at = (cursor + step) % size;
-            C server = places.get(at);
+            C server = slots.get(at);
             if (server.saturated()) {
                 continue;
             }
@@ -90,6 +90,6 @@ final class ServerMap<C extends Candidate> {
     }
 
     int size() {
-        return places.size();
+        return slots.size();
     }
 }

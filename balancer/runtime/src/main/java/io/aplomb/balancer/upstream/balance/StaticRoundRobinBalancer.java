@@ -15,7 +15,7 @@ final class StaticRoundRobinBalancer<C extends Candidate> implements Balancer<C>
 
     @Override
     public @Nullable C pick(Selection selection) {
-        return map.inTurn(selection);
+        return map.nextInRotation(selection);
     }
 
     @Override

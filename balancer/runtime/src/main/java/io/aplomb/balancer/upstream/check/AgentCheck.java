@@ -7,7 +7,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.state.AgentTarget;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.BlockingDialer;
-import io.aplomb.balancer.upstream.health.AgentAnswer;
+import io.aplomb.balancer.upstream.health.AgentReply;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.balancer.upstream.health.ServerHealth;
@@ -33,32 +33,32 @@ record AgentCheck(
     /** Creates a check from the server's current agent settings, with the same timeouts as a health check. */
     static AgentCheck of(ServerRuntime server, long interMs) {
         AgentTarget agent = server.agentTarget();
-        CheckTimes times = CheckTimes.of(server, interMs, ServerHealth::agent);
+        CheckTimeouts times = CheckTimeouts.of(server, interMs, ServerHealth::agent);
         return new AgentCheck(
-                CheckPlan.place(server, agent.address(), agent.port()),
+                CheckPlan.endpointFor(server, agent.address(), agent.port()),
                 server.config().connect().forProbe(false),
                 agent.send(),
                 times.connectMs(),
                 times.answerMs());
     }
 
-    /** Runs the check. @param heard receives the result before the connection closes, so that the reply is in effect when the agent sees the close */
-    void ask(BlockingDialer dialer, Consumer<AgentAnswer> heard) {
+    /** Runs the check. @param onResult receives the result before the connection closes, so that the reply is in effect when the agent sees the close */
+    void run(BlockingDialer dialer, Consumer<AgentReply> onResult) {
         long startNs = System.nanoTime();
         try (CheckConnection connection =
-                new CheckConnection(target, route, CheckConnection.Ending.RESET)) {
+                new CheckConnection(target, route, CheckConnection.CloseMode.RESET)) {
             connection.open(connectTimeoutMs, dialer);
-            connection.allow(answerTimeoutMs);
+            connection.resetTimeout(answerTimeoutMs);
             if (send != null && !send.isEmpty()) {
                 connection.send(send.getBytes(ISO_8859_1));
             }
-            heard.accept(read(connection, startNs));
+            onResult.accept(read(connection, startNs));
         } catch (CheckFailure failure) {
-            heard.accept(failed(failure.status(), failure.info(), startNs));
+            onResult.accept(failed(failure.status(), failure.info(), startNs));
         }
     }
 
-    private static AgentAnswer read(CheckConnection connection, long startNs) {
+    private static AgentReply read(CheckConnection connection, long startNs) {
         byte[] buffer = new byte[MAX_LINE_BYTES];
         int length = 0;
         try {
@@ -69,22 +69,22 @@ record AgentCheck(
                 }
                 int end = endOfLine(buffer, length, length + read);
                 if (end >= 0) {
-                    return new AgentAnswer.Line(
+                    return new AgentReply.Line(
                             new String(buffer, 0, end, ISO_8859_1), elapsedMs(startNs));
                 }
                 length += read;
             }
-        } catch (SocketTimeoutException late) {
+        } catch (SocketTimeoutException timeout) {
             return failed(CheckStatus.L7_TIMEOUT, "", startNs);
         } catch (IOException broken) {
             if (length > 0) {
-                return new AgentAnswer.Incomplete(elapsedMs(startNs));
+                return new AgentReply.Incomplete(elapsedMs(startNs));
             }
-            return failed(CheckStatus.SOCKET_ERROR, CheckConnection.words(broken), startNs);
+            return failed(CheckStatus.SOCKET_ERROR, CheckConnection.errorText(broken), startNs);
         }
         return length == 0
                 ? failed(CheckStatus.L7_RESPONSE, EMPTY, startNs)
-                : new AgentAnswer.Incomplete(elapsedMs(startNs));
+                : new AgentReply.Incomplete(elapsedMs(startNs));
     }
 
     private static int endOfLine(byte[] buffer, int from, int to) {
@@ -96,8 +96,8 @@ record AgentCheck(
         return -1;
     }
 
-    private static AgentAnswer failed(CheckStatus status, String info, long startNs) {
-        return new AgentAnswer.Failure(new CheckResult(status, 0, elapsedMs(startNs), info));
+    private static AgentReply failed(CheckStatus status, String info, long startNs) {
+        return new AgentReply.Failure(new CheckResult(status, 0, elapsedMs(startNs), info));
     }
 
     private static long elapsedMs(long startNs) {

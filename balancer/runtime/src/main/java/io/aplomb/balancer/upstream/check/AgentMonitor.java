@@ -2,7 +2,7 @@ package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.upstream.health.AgentAnswer;
+import io.aplomb.balancer.upstream.health.AgentReply;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.balancer.upstream.health.ServerHealth;
@@ -20,7 +20,7 @@ final class AgentMonitor implements AutoCloseable {
     private final BackendRuntime backend;
     private final long interMs;
     private final int spreadPercent;
-    private final Repetition repetition = new Repetition(this::askIfDue, this::delayMs);
+    private final PeriodicTask task = new PeriodicTask(this::checkIfDue, this::delayMs);
 
     /** Creates the monitor. @param interMs the {@code agent-inter} interval */
     AgentMonitor(HealthChecks checks, ServerRuntime server, long interMs, int spreadPercent) {
@@ -32,15 +32,15 @@ final class AgentMonitor implements AutoCloseable {
     }
 
     void start(long delayMs) {
-        repetition.start("agent " + backend.name() + "/" + server.name(), delayMs);
+        task.start("agent " + backend.name() + "/" + server.name(), delayMs);
     }
 
     @Override
     public void close() {
-        repetition.close();
+        task.close();
     }
 
-    private void askIfDue() {
+    private void checkIfDue() {
         if (!backend.read(server, ServerHealth::isAgentCheckDue)) {
             return;
         }
@@ -50,23 +50,23 @@ final class AgentMonitor implements AutoCloseable {
                     health.agentCheckStarted();
                     return health;
                 });
-        ask();
+        runCheck();
     }
 
-    private void heard(AgentAnswer answer) {
-        if (!repetition.isClosed()) {
+    private void onResult(AgentReply answer) {
+        if (!task.isClosed()) {
             checks.change(server, health -> health.agentEnded(answer, checks.nowMs()));
         }
     }
 
-    private void ask() {
+    private void runCheck() {
         try {
-            AgentCheck.of(server, interMs).ask(checks.dialer(), this::heard);
+            AgentCheck.of(server, interMs).run(checks.dialer(), this::onResult);
         } catch (RuntimeException bug) {
             // An unexpected exception must not stop the server's agent checks.
             LOG.error("agent check of {}/{} failed", backend.name(), server.name(), bug);
-            heard(
-                    new AgentAnswer.Failure(
+            onResult(
+                    new AgentReply.Failure(
                             new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug))));
         }
     }

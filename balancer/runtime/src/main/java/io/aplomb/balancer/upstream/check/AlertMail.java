@@ -50,7 +50,7 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
 
     private List<CheckStep> steps() {
         List<CheckStep> steps = new ArrayList<>();
-        answer(steps, 220);
+        expectReply(steps, 220);
         exchange(steps, "HELO " + alerts.hostName(), 250);
         exchange(steps, "MAIL FROM:<" + alerts.sender() + ">", 250);
         exchange(steps, "RCPT TO:<" + alerts.recipient() + ">", 250);
@@ -77,13 +77,13 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
     }
 
     private static void exchange(List<CheckStep> steps, String command, int code) {
-        byte[] octets = (command + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
-        steps.add(new CheckStep.Send(null, Bytes.of(octets)));
-        answer(steps, code);
+        byte[] bytes = (command + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+        steps.add(new CheckStep.Send(null, Bytes.of(bytes)));
+        expectReply(steps, code);
     }
 
     /** Adds steps that wait for the last line of a reply and only then check its code. */
-    private static void answer(List<CheckStep> steps, int code) {
+    private static void expectReply(List<CheckStep> steps, int code) {
         steps.add(expect(LAST_LINE, 0));
         steps.add(expect(Pattern.compile("(?m)^" + code + "(?!-)"), 1));
     }

@@ -38,16 +38,16 @@ final class CheckConnection implements AutoCloseable {
     private final EndpointSpec target;
     private final ConnectOptions route;
     private @Nullable Socket socket;
-    private final Ending ending;
+    private final CloseMode closeMode;
     private final StreamConnection facts = new StreamConnection();
     private @Nullable InputStream in;
     private @Nullable OutputStream out;
 
     /** Remaining timeout. Only waiting for the server consumes it, so slow local code after startup does not fail a check. */
-    private long leftNs;
+    private long remainingNs;
 
     /** Ways to close the connection. */
-    enum Ending {
+    enum CloseMode {
         /** An orderly close, for servers that report resets as errors. */
         CLOSE,
         /** A reset, which leaves no socket in TIME_WAIT. */
@@ -57,9 +57,9 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /** Creates an unopened connection. */
-    CheckConnection(EndpointSpec target, ConnectOptions route, Ending ending) {
+    CheckConnection(EndpointSpec target, ConnectOptions route, CloseMode closeMode) {
         this.route = route;
-        this.ending = ending;
+        this.closeMode = closeMode;
         this.target = target;
     }
 
@@ -76,17 +76,17 @@ final class CheckConnection implements AutoCloseable {
 
     /** Classifies a connect error as HAProxy does, distinguishing a refusal from local failures and SOCKS errors. */
     private static CheckFailure notConnected(EndpointSpec target, IOException failure) {
-        String words =
+        String reason =
                 failure.getCause() instanceof FileNotFoundException
                         ? "No such file or directory"
-                        : words(failure);
-        String general = "General socket error (" + words + ")";
+                        : errorText(failure);
+        String general = "General socket error (" + reason + ")";
         if (target instanceof EndpointSpec.Unix || target instanceof EndpointSpec.AbstractUnix) {
             return new CheckFailure(CheckStatus.SOCKET_ERROR, general);
         }
         return new CheckFailure(
-                words.startsWith("SOCKS4") ? CheckStatus.SOCKET_ERROR : CheckStatus.L4_CONNECTION,
-                words.equals("Network is unreachable") ? general : words);
+                reason.startsWith("SOCKS4") ? CheckStatus.SOCKET_ERROR : CheckStatus.L4_CONNECTION,
+                reason.equals("Network is unreachable") ? general : reason);
     }
 
     private void connect(long timeoutMs, BlockingDialer dialer) throws IOException {
@@ -113,7 +113,7 @@ final class CheckConnection implements AutoCloseable {
             BlockingStream stream =
                     dialer.connect(
                             new Outbound(address, route, null, false),
-                            ending != Ending.CLOSE,
+                            closeMode != CloseMode.CLOSE,
                             timeoutMs);
             use(new StreamSocket(stream));
             describe(stream.localAddress(), address);
@@ -124,8 +124,8 @@ final class CheckConnection implements AutoCloseable {
         Socket inet = new Socket(Proxy.NO_PROXY);
         socket = inet;
         inet.setTcpNoDelay(true);
-        inet.setSoLinger(ending != Ending.CLOSE, 0);
-        if (ending == Ending.EARLY_RESET
+        inet.setSoLinger(closeMode != CloseMode.CLOSE, 0);
+        if (closeMode == CloseMode.EARLY_RESET
                 && inet.supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK)) {
             inet.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
         }
@@ -154,25 +154,25 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /** Returns whether ALPN selected HTTP/2. */
-    boolean agreedOnHttp2() {
+    boolean negotiatedHttp2() {
         return socket instanceof SSLSocket tls && "h2".equals(tls.getApplicationProtocol());
     }
 
     /** Sets the total timeout for all subsequent waits. */
-    void allow(long timeoutMs) {
-        leftNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    void resetTimeout(long timeoutMs) {
+        remainingNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
     /** Action that opens the connection, sets its timeout and sends any data that precedes TLS. */
-    interface Beginning {
+    interface Setup {
         void run() throws CheckFailure;
     }
 
     /** Performs the TLS handshake, running the setup action only once the ClientHello is ready. @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT */
     void startTls(
-            Beginning beginning, CheckTls settings, @Nullable String serverName, List<String> alpn)
+            Setup setup, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
-        LateSocket late = new LateSocket(CheckPlan.ownPort(target), () -> begun(beginning));
+        LazySocket late = new LazySocket(CheckPlan.ownPort(target), () -> runSetup(setup));
         try {
             SSLSocket tls = settings.over(late, hostOf(target), serverName);
             SSLParameters parameters = tls.getSSLParameters();
@@ -191,14 +191,14 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    private Socket begun(Beginning beginning) throws CheckFailure {
-        beginning.run();
+    private Socket runSetup(Setup setup) throws CheckFailure {
+        setup.run();
         Socket plain = Check.present(socket, "open connection");
         try {
             plain.setSoTimeout(remainingMs());
             return plain;
         } catch (IOException e) {
-            throw new CheckFailure(CheckStatus.SOCKET_ERROR, words(e));
+            throw new CheckFailure(CheckStatus.SOCKET_ERROR, errorText(e));
         }
     }
 
@@ -212,7 +212,7 @@ final class CheckConnection implements AutoCloseable {
         } catch (SocketTimeoutException late) {
             throw new CheckFailure(CheckStatus.L7_TIMEOUT, "");
         } catch (IOException e) {
-            throw new CheckFailure(CheckStatus.SOCKET_ERROR, words(e));
+            throw new CheckFailure(CheckStatus.SOCKET_ERROR, errorText(e));
         }
     }
 
@@ -224,12 +224,12 @@ final class CheckConnection implements AutoCloseable {
         try {
             return Check.present(in, "open connection").read(into, offset, into.length - offset);
         } finally {
-            leftNs -= System.nanoTime() - startNs;
+            remainingNs -= System.nanoTime() - startNs;
         }
     }
 
     private int remainingMs() throws SocketTimeoutException {
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(leftNs);
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(remainingNs);
         if (leftMs <= 0) {
             throw new SocketTimeoutException("deadline passed");
         }
@@ -262,7 +262,7 @@ final class CheckConnection implements AutoCloseable {
     }
 
     /** Returns the error text in the operating system's wording, such as "Connection refused". */
-    static String words(IOException e) {
+    static String errorText(IOException e) {
         if (e instanceof SSLException) {
             return "SSL fatal error";
         }

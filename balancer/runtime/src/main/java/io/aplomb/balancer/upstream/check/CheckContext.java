@@ -50,9 +50,9 @@ final class CheckContext implements SampleContext {
     }
 
     /** Records the response received so far: a head and its body, or raw bytes. */
-    void answered(@Nullable HttpHead responseHead, Payload octets) {
+    void responseReceived(@Nullable HttpHead responseHead, Payload data) {
         head = responseHead;
-        payload = octets;
+        payload = data;
     }
 
     /** Executes {@code set-var}, {@code set-var-fmt} or {@code unset-var}. */

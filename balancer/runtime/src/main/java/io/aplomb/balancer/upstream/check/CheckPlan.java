@@ -13,13 +13,13 @@ import io.aplomb.balancer.tls.CheckTls;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Target, script and timeouts for checking one server. @param application the backend's FastCGI application, or null @param usual the connection settings from the server line @param proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes maximum number of response bytes to inspect @param stateHeader value of {@code X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and marks the server as stopping; a server that is down must meet the expectations first */
+/** Target, script and timeouts for checking one server. @param application the backend's FastCGI application, or null @param defaultConnect the connection settings from the server line @param proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes maximum number of response bytes to inspect @param stateHeader value of {@code X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and marks the server as stopping; a server that is down must meet the expectations first */
 record CheckPlan(
         EndpointSpec target,
         ConnectOptions route,
         HealthCheck check,
         @Nullable FastCgiApp application,
-        CheckStep.Connect usual,
+        CheckStep.Connect defaultConnect,
         Supplier<CheckTls> tlsContext,
         SendProxy.Version proxyVersion,
         long connectTimeoutMs,
@@ -36,9 +36,9 @@ record CheckPlan(
         ServerCheck settings = server.config().check();
         HealthCheck check = server.backendRuntime().part().check();
         CheckTarget at = server.checkTarget();
-        CheckTimes times = CheckTimes.of(server);
+        CheckTimeouts times = CheckTimeouts.of(server);
         return new CheckPlan(
-                place(server, at.address(), at.port()),
+                endpointFor(server, at.address(), at.port()),
                 server.config().connect(),
                 check,
                 server.backendRuntime().part().fastCgi(),
@@ -65,7 +65,7 @@ record CheckPlan(
     }
 
     /** Returns the endpoint to connect to. @param address null for the server's address @param port 0 for the port of that address, or else the server's port */
-    static EndpointSpec place(ServerRuntime server, @Nullable EndpointSpec address, int port) {
+    static EndpointSpec endpointFor(ServerRuntime server, @Nullable EndpointSpec address, int port) {
         EndpointSpec endpoint = address == null ? server.endpoint() : address;
         return withPort(endpoint, port > 0 ? port : portOf(endpoint, server));
     }
@@ -94,10 +94,10 @@ record CheckPlan(
 
     /** Returns the target with the address or port that a {@code connect} step overrides. */
     EndpointSpec targetFor(@Nullable EndpointSpec address, int port) {
-        EndpointSpec elsewhere =
+        EndpointSpec overridden =
                 address == null
                         ? target
                         : withPort(address, ownPort(ownPort(address) > 0 ? address : target));
-        return port > 0 ? withPort(elsewhere, port) : elsewhere;
+        return port > 0 ? withPort(overridden, port) : overridden;
     }
 }

@@ -1,15 +1,15 @@
 package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.HealthCheck;
 import io.aplomb.balancer.observability.trace.Trace;
 import io.aplomb.balancer.observability.trace.TraceSource.Event;
 import io.aplomb.balancer.transport.BlockingDialer;
 import io.aplomb.balancer.upstream.ProxyProtocol;
-import io.aplomb.balancer.upstream.check.CheckConnection.Ending;
-import io.aplomb.balancer.upstream.check.Conversation.Finding;
+import io.aplomb.balancer.upstream.check.CheckConnection.CloseMode;
+import io.aplomb.balancer.upstream.check.Conversation.MatchResult;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.Check;
@@ -33,10 +33,10 @@ final class CheckRun {
     private @Nullable Conversation conversation;
 
     /** The result if no further step follows. */
-    private Finding last = new Finding(CheckStatus.UNKNOWN, 0, "");
+    private MatchResult last = new MatchResult(CheckStatus.UNKNOWN, 0, "");
 
     /** The expect step that produced that result, if any. */
-    private CheckStep.@Nullable Expect met;
+    private CheckStep.@Nullable Expect lastMatched;
 
     CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
         this.trace = trace;
@@ -49,7 +49,7 @@ final class CheckRun {
     CheckResult run() {
         try {
             steps(plan.check().steps());
-            Finding end = met == null ? last : told(met);
+            MatchResult end = lastMatched == null ? last : successResult(lastMatched);
             return new CheckResult(end.status(), end.code(), elapsedMs(), end.info());
         } catch (CheckFailure failure) {
             return new CheckResult(failure.status(), failure.code(), elapsedMs(), failure.info());
@@ -84,13 +84,13 @@ final class CheckRun {
             case CheckStep.Comment _ -> {}
             case CheckStep.SetVariable set -> {
                 context.apply(set);
-                last = new Finding(last.status(), 0, last.info());
+                last = new MatchResult(last.status(), 0, last.info());
             }
             case CheckStep.Connect connect -> connect(connect, text);
             case CheckStep.Send _, CheckStep.SendFormat _, CheckStep.HttpSend _ -> {
                 conversation().send(step);
-                met = null;
-                last = new Finding(CheckStatus.L7_OK, 0, text.success());
+                lastMatched = null;
+                last = new MatchResult(CheckStatus.L7_OK, 0, text.success());
             }
             case CheckStep.Expect expect -> expect(expect, text);
         }
@@ -98,29 +98,29 @@ final class CheckRun {
 
     private void trace(CheckStep step, int number) {
         if (trace != null) {
-            Payload got = step instanceof CheckStep.Expect ? context.responsePayload() : null;
+            Payload received = step instanceof CheckStep.Expect ? context.responsePayload() : null;
             trace.report(
                     Event.PROGRESS,
                     Trace.Level.PROTO,
                     new TracedCheck(
                             context.server(),
                             ", step %d after %dms".formatted(number, elapsedMs()),
-                            got == null
+                            received == null
                                     ? ""
-                                    : ", received: " + Octets.text(got.slice(0, got.length()))));
+                                    : ", received: " + ByteStrings.text(received.slice(0, received.length()))));
         }
     }
 
     private void expect(CheckStep.Expect step, StepText text) throws CheckFailure {
-        Finding found;
+        MatchResult found;
         try {
             found = conversation().expect(step, text);
-        } catch (SocketTimeoutException late) {
+        } catch (SocketTimeoutException timeout) {
             throw new CheckFailure(
-                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT), text.place(step));
+                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT), text.location(step));
         } catch (IOException broken) {
             throw new CheckFailure(
-                    CheckStatus.SOCKET_ERROR, CheckConnection.words(broken) + text.place(step));
+                    CheckStatus.SOCKET_ERROR, CheckConnection.errorText(broken) + text.location(step));
         }
         if (found.status().isFailure()) {
             int code = context.integer(step.statusCode(), found.code());
@@ -129,12 +129,12 @@ final class CheckRun {
                     Statuses.named(step.errorStatus(), found.status()), code, text.commented(info));
         }
         last = found;
-        met = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
+        lastMatched = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
     }
 
     /** Builds the success result from the last expect step, whose formats may read variables set after it. */
-    private Finding told(CheckStep.Expect step) {
-        return new Finding(
+    private MatchResult successResult(CheckStep.Expect step) {
+        return new MatchResult(
                 Statuses.named(step.okStatus(), last.status()),
                 context.integer(step.statusCode(), last.code()),
                 step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
@@ -143,41 +143,41 @@ final class CheckRun {
     /** Returns the current conversation. A script without a connect step connects with the server's settings. */
     private Conversation conversation() throws CheckFailure {
         if (conversation == null) {
-            connect(plan.usual(), new StepText(0, null, scripted));
+            connect(plan.defaultConnect(), new StepText(0, null, scripted));
         }
         return Check.present(conversation, "connection of a check");
     }
 
     private void connect(CheckStep.Connect step, StepText text) throws CheckFailure {
         disconnect();
-        met = null;
-        CheckStep.Connect usual = step.defaults() ? plan.usual() : step;
-        boolean tls = step.tls() || usual.tls();
-        boolean sendProxy = step.sendProxy() || usual.sendProxy();
+        lastMatched = null;
+        CheckStep.Connect settings = step.defaults() ? plan.defaultConnect() : step;
+        boolean tls = step.tls() || settings.tls();
+        boolean sendProxy = step.sendProxy() || settings.sendProxy();
         CheckConnection opened = newConnection(step, tls || sendProxy);
         connection = opened;
         try {
             if (tls) {
                 opened.startTls(
-                        () -> begin(opened, sendProxy),
+                        () -> openConnection(opened, sendProxy),
                         plan.tlsContext().get(),
-                        step.sni() == null ? usual.sni() : step.sni(),
-                        step.alpn().isEmpty() ? usual.alpn() : step.alpn());
+                        step.sni() == null ? settings.sni() : step.sni(),
+                        step.alpn().isEmpty() ? settings.alpn() : step.alpn());
             } else {
-                begin(opened, sendProxy);
+                openConnection(opened, sendProxy);
             }
             conversation =
                     plan.check().kind() == HealthCheck.Kind.HTTP
                             ? new HttpConversation(
                                     opened,
-                                    step.protocol() == null ? usual.protocol() : step.protocol(),
+                                    step.protocol() == null ? settings.protocol() : step.protocol(),
                                     context,
                                     plan)
                             : new TcpConversation(opened, context, plan.bufferBytes());
         } catch (CheckFailure failure) {
-            throw new CheckFailure(failure.status(), failure.info() + text.place(step));
+            throw new CheckFailure(failure.status(), failure.info() + text.location(step));
         }
-        last = new Finding(tls ? CheckStatus.L6_OK : CheckStatus.L4_OK, 0, text.success());
+        last = new MatchResult(tls ? CheckStatus.L6_OK : CheckStatus.L4_OK, 0, text.success());
     }
 
     private CheckConnection newConnection(CheckStep.Connect step, boolean handshakes) {
@@ -186,19 +186,19 @@ final class CheckRun {
                 !handshakes
                         && plan.check().steps().stream()
                                 .allMatch(CheckStep.Connect.class::isInstance);
-        Ending reset = silent ? Ending.EARLY_RESET : Ending.RESET;
+        CloseMode reset = silent ? CloseMode.EARLY_RESET : CloseMode.RESET;
         return new CheckConnection(
                 plan.targetFor(step.address(), port > MAX_PORT ? 0 : port),
                 plan.route()
                         .forProbe(
-                                step.viaSocks4() || (step.defaults() && plan.usual().viaSocks4())),
-                step.linger() ? Ending.CLOSE : reset);
+                                step.viaSocks4() || (step.defaults() && plan.defaultConnect().viaSocks4())),
+                step.linger() ? CloseMode.CLOSE : reset);
     }
 
-    private void begin(CheckConnection opened, boolean sendProxy) throws CheckFailure {
+    private void openConnection(CheckConnection opened, boolean sendProxy) throws CheckFailure {
         opened.open(plan.connectTimeoutMs(), dialer);
         context.connected(opened.facts());
-        opened.allow(plan.answerTimeoutMs());
+        opened.resetTimeout(plan.answerTimeoutMs());
         if (sendProxy) {
             boolean neverLocal =
                     context.proxies().config().global().tuning().checks().neverSendLocal();

@@ -14,7 +14,7 @@ import io.aplomb.balancer.tls.CheckTls;
 import io.aplomb.balancer.transport.BlockingDialer;
 import io.aplomb.balancer.upstream.health.HealthEffect;
 import io.aplomb.balancer.upstream.health.ServerHealth;
-import io.aplomb.balancer.upstream.health.Standing;
+import io.aplomb.balancer.upstream.health.TrackedState;
 import io.aplomb.base.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,14 +39,14 @@ public final class HealthChecks implements AutoCloseable {
     private final Clock clock;
     private final HealthEvents events;
     private final BlockingDialer dialer = new BlockingDialer();
-    private final AlertPost post = new AlertPost(this);
+    private final EmailAlertSender emailAlerts = new EmailAlertSender(this);
     private final Map<ServerRuntime, ServerMonitor> monitors = new HashMap<>();
     private final Map<ServerRuntime, AgentMonitor> agents = new HashMap<>();
     private final Set<ServerRuntime> warming = ConcurrentHashMap.newKeySet();
     private final Map<ServerRuntime, List<ServerRuntime>> followers = new ConcurrentHashMap<>();
 
     /** Held while a server and its trackers change, so that an older state cannot overwrite a newer one. */
-    private final Object changing = new Object();
+    private final Object changeLock = new Object();
 
     private boolean closed;
 
@@ -98,7 +98,7 @@ public final class HealthChecks implements AutoCloseable {
             ServerRuntime server, Supplier<HealthOutcome> change) {
         Map<ServerRuntime, HealthOutcome> outcomes = new LinkedHashMap<>();
         HealthOutcome own;
-        synchronized (changing) {
+        synchronized (changeLock) {
             own = change.get();
             outcomes.put(server, own);
             moveFollowers(server, outcomes);
@@ -119,13 +119,13 @@ public final class HealthChecks implements AutoCloseable {
         HealthOutcome outcome = server.backendRuntime().change(server, event);
         for (HealthOutcome.Line line : outcome.lines()) {
             events.log(server, line);
-            post.tell(server, line);
+            emailAlerts.submit(server, line);
         }
         return outcome;
     }
 
     private void propagate(ServerRuntime server, HealthOutcome outcome) {
-        events.look(server);
+        events.serverUpdated(server);
         if (outcome.shutdownSessions()) {
             events.shutdownSessions(server);
         }
@@ -207,8 +207,8 @@ public final class HealthChecks implements AutoCloseable {
 
     /** Copies the tracked server's state. The two backend locks are taken in sequence, never nested. */
     private HealthOutcome follow(ServerRuntime follower, ServerRuntime leader) {
-        Standing standing = leader.backendRuntime().read(leader, ServerHealth::standing);
-        return applyAndLog(follower, health -> health.follow(standing, nowMs()));
+        TrackedState trackedState = leader.backendRuntime().read(leader, ServerHealth::trackedState);
+        return applyAndLog(follower, health -> health.follow(trackedState, nowMs()));
     }
 
     /** Raises the weight step by step during {@code slowstart}. */
@@ -269,8 +269,8 @@ public final class HealthChecks implements AutoCloseable {
 
     private void alignFollowersOf(ServerRuntime leader) {
         for (ServerRuntime follower : followers.getOrDefault(leader, List.of())) {
-            Standing standing = leader.backendRuntime().read(leader, ServerHealth::standing);
-            var _ = follower.backendRuntime().change(follower, health -> health.beginAs(standing));
+            TrackedState trackedState = leader.backendRuntime().read(leader, ServerHealth::trackedState);
+            var _ = follower.backendRuntime().change(follower, health -> health.initializeFrom(trackedState));
             alignFollowersOf(follower);
         }
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface HealthEvents {
 
     /** Reports that a server was checked or received another event that may have changed its state. */
-    void look(ServerRuntime server);
+    void serverUpdated(ServerRuntime server);
 
     /** Writes a line to the logs of the server's backend. Also called on event loops. */
     void log(ServerRuntime server, HealthOutcome.Line line);

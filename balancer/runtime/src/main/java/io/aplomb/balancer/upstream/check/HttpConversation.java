@@ -1,12 +1,12 @@
 package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.expr.facts.CopiedPayload;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.protocol.http2.SingleStream;
-import io.aplomb.balancer.upstream.check.Conversation.Finding;
+import io.aplomb.balancer.upstream.check.Conversation.MatchResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.Check;
 import io.aplomb.http.Authority;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and expect steps of {@code option httpchk}. */
 final class HttpConversation implements Conversation {
-    private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
+    private static final HeadLimits LIMITS = HeadLimits.DEFAULT.withDialect(Dialect.HAPROXY);
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int OK = 200;
@@ -43,7 +43,7 @@ final class HttpConversation implements Conversation {
     private final CheckConnection connection;
     private final CheckContext context;
     private final CheckPlan plan;
-    private final Talk talk;
+    private final CheckCodec codec;
     private final HttpHead head = new HttpHead(LIMITS);
     private final BodyReader reader = new BodyReader();
     private final StringBuilder body = new StringBuilder();
@@ -51,9 +51,9 @@ final class HttpConversation implements Conversation {
     private HttpMethod method = HttpMethod.OTHER;
 
     /** The generated WebSocket key; empty if none was generated. */
-    private String ownKey = "";
+    private String generatedKey = "";
 
-    private boolean answered;
+    private boolean headReceived;
     private boolean ended;
 
     /** Creates the conversation. @param protocol null for the protocol negotiated by ALPN, or else HTTP/1 */
@@ -66,25 +66,25 @@ final class HttpConversation implements Conversation {
         this.context = context;
         this.plan = plan;
         this.in = Unpooled.wrappedBuffer(new byte[plan.bufferBytes()]).clear();
-        Server.Protocol agreed =
-                connection.agreedOnHttp2() ? Server.Protocol.HTTP_2 : Server.Protocol.HTTP_1;
-        this.talk =
-                switch (protocol == null ? agreed : protocol) {
-                    case HTTP_1 -> new Talk.Http1();
-                    case HTTP_2 -> new Talk.Http2(new SingleStream());
+        Server.Protocol negotiated =
+                connection.negotiatedHttp2() ? Server.Protocol.HTTP_2 : Server.Protocol.HTTP_1;
+        this.codec =
+                switch (protocol == null ? negotiated : protocol) {
+                    case HTTP_1 -> new CheckCodec.Http1();
+                    case HTTP_2 -> new CheckCodec.Http2(new SingleStream());
                     case FAST_CGI ->
-                            new ApplicationTalk(
+                            new FastCgiCheckCodec(
                                     Check.present(plan.application(), "application"),
                                     context,
                                     plan.bufferBytes());
                 };
-        connection.facts().httpMajorVersion(talk instanceof Talk.Http2 ? 2 : 1);
+        connection.facts().httpMajorVersion(codec instanceof CheckCodec.Http2 ? 2 : 1);
     }
 
     @Override
     public void send(CheckStep step) throws CheckFailure {
         CheckStep.HttpSend send = (CheckStep.HttpSend) step;
-        byte[] content = Octets.of(send.body() == null ? "" : send.body().render(context));
+        byte[] content = ByteStrings.of(send.body() == null ? "" : send.body().render(context));
         HttpHead request;
         try {
             request = requestHead(send, content);
@@ -92,10 +92,10 @@ final class HttpConversation implements Conversation {
             throw new CheckFailure(CheckStatus.L7_RESPONSE, String.valueOf(malformed.getMessage()));
         }
         method = request.methodToken();
-        answered = false;
+        headReceived = false;
         boolean keyless = !request.contains(Upgrades.WEBSOCKET_KEY);
-        connection.send(talk.request(request, content));
-        ownKey = keyless ? request.firstValue(Upgrades.WEBSOCKET_KEY) : "";
+        connection.send(codec.request(request, content));
+        generatedKey = keyless ? request.firstValue(Upgrades.WEBSOCKET_KEY) : "";
     }
 
     private HttpHead requestHead(CheckStep.HttpSend send, byte[] content) {
@@ -111,7 +111,7 @@ final class HttpConversation implements Conversation {
                 request.add(field.name().toLowerCase(Locale.ROOT), value);
             }
         }
-        Authority.followHost(request);
+        Authority.syncWithHost(request);
         if (plan.stateHeader() != null) {
             request.add(ServerStateHeader.NAME, plan.stateHeader());
         }
@@ -124,18 +124,18 @@ final class HttpConversation implements Conversation {
     }
 
     @Override
-    public Finding expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
-        if (!answered) {
+    public MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
+        if (!headReceived) {
             in.clear();
             readHead();
         }
         int status = head.status();
         if (plan.stopsOn404() && status == NOT_FOUND) {
-            return new Finding(CheckStatus.L7_OK_CONDITIONAL, status, "");
+            return new MatchResult(CheckStatus.L7_OK_CONDITIONAL, status, "");
         }
         return switch (step.expectation()) {
             case Expectation.Status(var ranges) ->
-                    ofHead(
+                    matchHead(
                             step,
                             ranges.stream()
                                     .anyMatch(
@@ -143,24 +143,24 @@ final class HttpConversation implements Conversation {
                                                     range.first() <= status
                                                             && status <= range.last()));
             case Expectation.StatusPattern(Pattern wanted) ->
-                    ofHead(step, wanted.matcher(Integer.toString(status)).find());
-            case Expectation.Header wanted -> ofHead(step, Matches.field(wanted, head, context));
-            default -> ofBody(step);
+                    matchHead(step, wanted.matcher(Integer.toString(status)).find());
+            case Expectation.Header wanted -> matchHead(step, ExpectMatcher.field(wanted, head, context));
+            default -> matchBody(step);
         };
     }
 
     @Override
     public void close() {
-        talk.close();
+        codec.close();
     }
 
-    private Finding ofHead(CheckStep.Expect step, boolean found) {
+    private MatchResult matchHead(CheckStep.Expect step, boolean found) {
         return found == step.negated()
-                ? new Finding(CheckStatus.L7_STATUS, head.status(), head.reason())
-                : new Finding(CheckStatus.L7_OK, head.status(), "");
+                ? new MatchResult(CheckStatus.L7_STATUS, head.status(), head.reason())
+                : new MatchResult(CheckStatus.L7_OK, head.status(), "");
     }
 
-    private Finding ofBody(CheckStep.Expect step) throws IOException, CheckFailure {
+    private MatchResult matchBody(CheckStep.Expect step) throws IOException, CheckFailure {
         // As in HAProxy, report the first status, but match the body that follows any interim
         // responses.
         int status = head.status();
@@ -174,20 +174,20 @@ final class HttpConversation implements Conversation {
             takeBody();
         }
         if (!body.isEmpty() && isInBody(step) != step.negated()) {
-            return new Finding(CheckStatus.L7_OK, status, "");
+            return new MatchResult(CheckStatus.L7_OK, status, "");
         }
         String mismatch =
                 step.negated()
                         ? "HTTP check matched unwanted content"
                         : "HTTP content check did not match";
-        return new Finding(
+        return new MatchResult(
                 CheckStatus.L7_RESPONSE,
                 status,
                 body.isEmpty() ? "HTTP content check could not find a response body" : mismatch);
     }
 
     private boolean isInBody(CheckStep.Expect step) throws CheckFailure {
-        return !body.isEmpty() && Matches.text(step.expectation(), body.toString(), context);
+        return !body.isEmpty() && ExpectMatcher.text(step.expectation(), body.toString(), context);
     }
 
     private void readHead() throws IOException, CheckFailure {
@@ -198,27 +198,27 @@ final class HttpConversation implements Conversation {
             readMore();
             parsed = parser.parse(in, head);
         }
-        if (parsed != HeadParser.Result.COMPLETE || answersAnotherKey()) {
+        if (parsed != HeadParser.Result.COMPLETE || hasWrongWebSocketAccept()) {
             throw new CheckFailure(CheckStatus.L7_RESPONSE, "");
         }
-        if (talk instanceof Talk.Http2) {
-            head.cameByHttp2();
+        if (codec instanceof CheckCodec.Http2) {
+            head.markHttp2();
         }
-        answered = true;
-        reader.begin(Framing.ofResponse(head, method), head.contentLength(), Compliance.RELAXED);
+        headReceived = true;
+        reader.start(Framing.ofResponse(head, method), head.contentLength(), Compliance.RELAXED);
         body.setLength(0);
         takeBody();
     }
 
-    private boolean answersAnotherKey() {
+    private boolean hasWrongWebSocketAccept() {
         return head.status() == SWITCHING_PROTOCOLS
-                && !ownKey.isEmpty()
-                && !Upgrades.accepts(head, ownKey);
+                && !generatedKey.isEmpty()
+                && !Upgrades.accepts(head, generatedKey);
     }
 
     /** Reads more data. A full buffer counts as end of stream. */
     private void readMore() throws IOException, CheckFailure {
-        int read = in.isWritable() ? talk.read(connection, in.array(), in.writerIndex()) : -1;
+        int read = in.isWritable() ? codec.read(connection, in.array(), in.writerIndex()) : -1;
         ended = read < 0;
         in.writerIndex(in.writerIndex() + Math.max(0, read));
     }
@@ -230,7 +230,7 @@ final class HttpConversation implements Conversation {
             count = reader.nextData(in);
         }
         ended |= count == BodyReader.ERROR;
-        context.answered(
-                head, new CopiedPayload(Octets.of(body.toString()), true, head.contentLength()));
+        context.responseReceived(
+                head, new CopiedPayload(ByteStrings.of(body.toString()), true, head.contentLength()));
     }
 }

@@ -70,19 +70,19 @@ final class ProgramCheck {
     }
 
     private Process start() throws IOException {
-        Place listener =
+        HostPort listener =
                 program.listener() == null
-                        ? new Place(NOT_USED, NOT_USED)
-                        : Place.of(program.listener(), NOT_USED);
-        Place place = Place.of(server.endpoint(), "");
+                        ? new HostPort(NOT_USED, NOT_USED)
+                        : HostPort.of(program.listener(), NOT_USED);
+        HostPort target = HostPort.of(server.endpoint(), "");
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        located(), listener.address, listener.port, place.address, place.port);
+                        resolveCommand(), listener.address, listener.port, target.address, target.port);
         builder.redirectInput(new File("/dev/null"));
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
-        builder.environment().putAll(variables(listener, place));
+        builder.environment().putAll(variables(listener, target));
         return allowsSetuid ? builder.start() : startUnprivileged(builder);
     }
 
@@ -107,7 +107,7 @@ final class ProgramCheck {
     }
 
     /** Searches the configured path for the program; the JDK would search this process's PATH. */
-    private String located() {
+    private String resolveCommand() {
         String command = program.command();
         if (command.contains("/")) {
             return command;
@@ -121,26 +121,26 @@ final class ProgramCheck {
         return "./" + command;
     }
 
-    private Map<String, String> variables(Place listener, Place place) {
+    private Map<String, String> variables(HostPort listener, HostPort target) {
         Proxy proxy = server.backendRuntime().config();
         return Map.ofEntries(
                 Map.entry("PATH", program.path()),
                 Map.entry("HAPROXY_PROXY_NAME", proxy.name()),
                 Map.entry("HAPROXY_PROXY_ID", String.valueOf(proxy.id())),
-                Map.entry("HAPROXY_PROXY_ADDR", known(listener.address)),
-                Map.entry("HAPROXY_PROXY_PORT", known(listener.port)),
+                Map.entry("HAPROXY_PROXY_ADDR", emptyIfUnused(listener.address)),
+                Map.entry("HAPROXY_PROXY_PORT", emptyIfUnused(listener.port)),
                 Map.entry("HAPROXY_SERVER_NAME", server.name()),
                 Map.entry("HAPROXY_SERVER_ID", String.valueOf(server.id())),
-                Map.entry("HAPROXY_SERVER_ADDR", place.address),
-                Map.entry("HAPROXY_SERVER_PORT", place.port),
+                Map.entry("HAPROXY_SERVER_ADDR", target.address),
+                Map.entry("HAPROXY_SERVER_PORT", target.port),
                 Map.entry("HAPROXY_SERVER_MAXCONN", String.valueOf(server.maxConn())),
                 Map.entry("HAPROXY_SERVER_CURCONN", String.valueOf(server.sessions().current())),
                 Map.entry("HAPROXY_SERVER_SSL", server.config().tls() == null ? "0" : "1"),
                 Map.entry("HAPROXY_SERVER_PROTO", protocol(proxy)));
     }
 
-    private static String known(String word) {
-        return word.equals(NOT_USED) ? "" : word;
+    private static String emptyIfUnused(String value) {
+        return value.equals(NOT_USED) ? "" : value;
     }
 
     private String protocol(Proxy proxy) {
@@ -155,20 +155,20 @@ final class ProgramCheck {
     }
 
     /** An address and a port as separate strings. */
-    private record Place(String address, String port) {
+    private record HostPort(String address, String port) {
 
         /** Splits an endpoint. @param noPort the port text for endpoints without a port */
-        static Place of(EndpointSpec endpoint, String noPort) {
+        static HostPort of(EndpointSpec endpoint, String noPort) {
             return switch (endpoint) {
                 case EndpointSpec.Inet(IpAddress address, int port) ->
-                        new Place(
+                        new HostPort(
                                 address == null ? "0.0.0.0" : address.toString(),
                                 String.valueOf(port));
                 case EndpointSpec.Host(String name, int port) ->
-                        new Place(name, String.valueOf(port));
-                case EndpointSpec.Unix(String path) -> new Place(path, noPort);
-                case EndpointSpec.AbstractUnix(String name) -> new Place(name, noPort);
-                case EndpointSpec.Descriptor _ -> new Place(endpoint.text(), noPort);
+                        new HostPort(name, String.valueOf(port));
+                case EndpointSpec.Unix(String path) -> new HostPort(path, noPort);
+                case EndpointSpec.AbstractUnix(String name) -> new HostPort(name, noPort);
+                case EndpointSpec.Descriptor _ -> new HostPort(endpoint.text(), noPort);
             };
         }
     }

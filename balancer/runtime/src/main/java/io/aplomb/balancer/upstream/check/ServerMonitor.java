@@ -30,7 +30,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     private final ServerCheck settings;
     private final Supplier<CheckTls> tlsContext;
     private final int spreadPercent;
-    private final Repetition repetition = new Repetition(this::checkIfDue, this::delayMs);
+    private final PeriodicTask task = new PeriodicTask(this::checkIfDue, this::delayMs);
 
     ServerMonitor(
             HealthChecks checks,
@@ -46,12 +46,12 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     }
 
     void start(long delayMs) {
-        repetition.start("check " + backend.name() + "/" + server.name(), delayMs);
+        task.start("check " + backend.name() + "/" + server.name(), delayMs);
     }
 
     @Override
     public void close() {
-        repetition.close();
+        task.close();
     }
 
     private long delayMs() {
@@ -78,7 +78,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     failed ? Trace.Level.ERROR : Trace.Level.USER,
                     new TracedCheck(server, result.logText(), ""));
         }
-        if (!repetition.isClosed()) {
+        if (!task.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
         }
     }
@@ -87,7 +87,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
         try {
             HealthCheck.Program program = backend.part().check().program();
             if (program != null) {
-                long timeoutMs = CheckTimes.of(server).connectMs();
+                long timeoutMs = CheckTimeouts.of(server).connectMs();
                 ProcessLimits limits = checks.proxies().config().global().process().limits();
                 return new ProgramCheck(program, server, timeoutMs, limits.allowsSetuid()).run();
             }
@@ -121,7 +121,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     }
 
     @Override
-    public void answered(int status) {
+    public void responseReceived(int status) {
         if (settings.observe() != ServerCheck.Observe.LAYER7) {
             return;
         }
@@ -135,7 +135,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     }
 
     @Override
-    public void answerFailed(String cause) {
+    public void responseFailed(String cause) {
         if (settings.observe() == ServerCheck.Observe.LAYER7) {
             failed(cause);
         }
@@ -157,7 +157,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     long reached = health.errorLimitsReached();
                     List<HealthEffect> effects = health.trafficFailed(cause, checks.nowMs());
                     if (health.errorLimitsReached() > reached && settings.fastInterMs() > 0) {
-                        repetition.within(settings.fastInterMs());
+                        task.runWithin(settings.fastInterMs());
                     }
                     return effects;
                 });

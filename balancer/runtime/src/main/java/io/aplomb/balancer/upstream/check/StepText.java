@@ -1,6 +1,6 @@
 package io.aplomb.balancer.upstream.check;
 
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.base.Bytes;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Formatter for the description of a step in check results, in HAProxy's wording. @param number the step number from 1, or 0 for the implicit connection of a script without {@code connect} @param scripted whether the steps are {@code tcp-check} rules; other steps are rarely described */
 record StepText(int number, @Nullable String comment, boolean scripted) {
     /** Describes the step at which the connection failed or timed out. */
-    String place(CheckStep step) {
+    String location(CheckStep step) {
         if (!scripted) {
             return "";
         }
@@ -62,17 +62,17 @@ record StepText(int number, @Nullable String comment, boolean scripted) {
             case Expectation.Text _ -> "string";
             case Expectation.TextPattern _ -> "regex";
             case Expectation.TextFormat _ -> "log-format string";
-            case Expectation.Octets _ -> "binary";
-            case Expectation.OctetsPattern _ -> "binary regex";
-            case Expectation.OctetsFormat _ -> "log-format binary";
+            case Expectation.Binary _ -> "binary";
+            case Expectation.BinaryPattern _ -> "binary regex";
+            case Expectation.BinaryFormat _ -> "log-format binary";
             default -> throw new IllegalArgumentException("not a tcp-check rule: " + expectation);
         };
     }
 
     private static String operand(Expectation expectation) {
         return switch (expectation) {
-            case Expectation.Text(Bytes text) -> " '" + Octets.text(text.toArray()) + "'";
-            case Expectation.Octets(Bytes octets) -> " '" + Octets.text(octets.toArray()) + "'";
+            case Expectation.Text(Bytes text) -> " '" + ByteStrings.text(text.toArray()) + "'";
+            case Expectation.Binary(Bytes bytes) -> " '" + ByteStrings.text(bytes.toArray()) + "'";
             default -> "";
         };
     }

@@ -41,8 +41,8 @@ final class StreamSocket extends Socket {
     public OutputStream getOutputStream() {
         return new OutputStream() {
             @Override
-            public void write(int octet) throws IOException {
-                stream.write(new byte[] {(byte) octet}, timeoutMs);
+            public void write(int value) throws IOException {
+                stream.write(new byte[] {(byte) value}, timeoutMs);
             }
 
             @Override

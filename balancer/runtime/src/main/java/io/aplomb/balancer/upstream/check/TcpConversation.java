@@ -2,10 +2,10 @@ package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.log.LogFormat;
-import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.CheckStep.Expectation;
-import io.aplomb.balancer.upstream.check.Conversation.Finding;
+import io.aplomb.balancer.upstream.check.Conversation.MatchResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.Bytes;
 import java.io.IOException;
@@ -41,64 +41,64 @@ final class TcpConversation implements Conversation {
                     case CheckStep.SendFormat send ->
                             send.binary()
                                     ? binary(send.data())
-                                    : Octets.of(send.data().render(context));
+                                    : ByteStrings.of(send.data().render(context));
                     default -> throw new IllegalArgumentException("not a tcp-check send step: " + step);
                 });
         length = 0;
     }
 
     @Override
-    public Finding expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
+    public MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
         while (!ended && length < received.length) {
             boolean enough = length >= Math.max(1, step.minBytes());
-            Finding found = enough ? decide(step, text, step.minBytes() > 0) : null;
+            MatchResult found = enough ? decide(step, text, step.minBytes() > 0) : null;
             if (found != null) {
                 return found;
             }
             int read = connection.read(received, length);
             ended = read < 0;
             length += Math.max(0, read);
-            context.answered(null, new CopiedPayload(Arrays.copyOf(received, length), true, -1));
+            context.responseReceived(null, new CopiedPayload(Arrays.copyOf(received, length), true, -1));
         }
         if (length == 0) {
             throw new CheckFailure(
                     Statuses.named(step.errorStatus(), CheckStatus.L7_RESPONSE), text.empty());
         }
         return Objects.requireNonNullElse(
-                decide(step, text, true), new Finding(CheckStatus.L7_RESPONSE, 0, ""));
+                decide(step, text, true), new MatchResult(CheckStatus.L7_RESPONSE, 0, ""));
     }
 
     /** Evaluates the expectation, or returns null if more data is needed. */
-    private @Nullable Finding decide(CheckStep.Expect step, StepText text, boolean isFinal)
+    private @Nullable MatchResult decide(CheckStep.Expect step, StepText text, boolean isFinal)
             throws CheckFailure {
         if (step.expectation() instanceof Expectation.MySqlPackets(int packets)) {
-            MySqlAnswer answer = new MySqlAnswer(received, length);
-            return answer.has(packets) ? new Finding(CheckStatus.L7_OK, 0, answer.version()) : null;
+            MySqlResponse response = new MySqlResponse(received, length);
+            return response.has(packets) ? new MatchResult(CheckStatus.L7_OK, 0, response.version()) : null;
         }
         if (step.expectation() instanceof Expectation.AgentHello) {
-            return SpopAnswer.judge(ByteBuffer.wrap(received, 0, length));
+            return SpopResponse.evaluate(ByteBuffer.wrap(received, 0, length));
         }
         if (step.expectation() instanceof Expectation.LdapBound) {
-            return LdapAnswer.judge(ByteBuffer.wrap(received, 0, length));
+            return LdapResponse.evaluate(ByteBuffer.wrap(received, 0, length));
         }
         boolean found = matches(step.expectation());
         if (!found && !isFinal) {
             return null;
         }
         return found == step.negated()
-                ? new Finding(CheckStatus.L7_RESPONSE, 0, text.mismatch(step))
-                : new Finding(CheckStatus.L7_OK, 0, text.success());
+                ? new MatchResult(CheckStatus.L7_RESPONSE, 0, text.mismatch(step))
+                : new MatchResult(CheckStatus.L7_OK, 0, text.success());
     }
 
     private boolean matches(Expectation expectation) throws CheckFailure {
         String text = new String(received, 0, length, StandardCharsets.ISO_8859_1);
         return switch (expectation) {
-            case Expectation.Octets(Bytes wanted) -> text.contains(Octets.text(wanted.toArray()));
-            case Expectation.OctetsFormat(LogFormat wanted) ->
-                    text.contains(Matches.nonEmpty(Octets.text(binary(wanted))));
-            case Expectation.OctetsPattern(Pattern wanted) ->
+            case Expectation.Binary(Bytes wanted) -> text.contains(ByteStrings.text(wanted.toArray()));
+            case Expectation.BinaryFormat(LogFormat wanted) ->
+                    text.contains(ExpectMatcher.nonEmpty(ByteStrings.text(binary(wanted))));
+            case Expectation.BinaryPattern(Pattern wanted) ->
                     wanted.matcher(DIGITS.formatHex(received, 0, length)).find();
-            default -> Matches.text(expectation, text, context);
+            default -> ExpectMatcher.text(expectation, text, context);
         };
     }
 

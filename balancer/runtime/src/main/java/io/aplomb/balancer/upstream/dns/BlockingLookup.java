@@ -24,17 +24,17 @@ public final class BlockingLookup {
                         1, new DefaultThreadFactory("lookup", true), NioIoHandler.newFactory());
         EventLoop loop = group.next();
         List<IpAddress> addresses = new ArrayList<>();
-        try (Inquirer inquirer = new Inquirer(section, NameServerFigures.of(section), loop)) {
+        try (DnsClient client = new DnsClient(section, NameServerMetrics.of(section), loop)) {
             for (Question.Type type : List.of(Question.Type.A, Question.Type.AAAA)) {
-                CompletableFuture<Answer> answer = new CompletableFuture<>();
+                CompletableFuture<DnsResult> answer = new CompletableFuture<>();
                 loop.execute(
                         () ->
-                                inquirer.ask(
+                                client.resolve(
                                         new Question(host, type),
-                                        (heard, _) -> answer.complete(heard)));
+                                        (result, _) -> answer.complete(result)));
                 if (!section.nameServers().isEmpty()
-                        && answer.join() instanceof Answer.Records(List<Found> records)) {
-                    records.forEach(found -> addresses.add(((Found.Address) found).address()));
+                        && answer.join() instanceof DnsResult.Records(List<RecordData> records)) {
+                    records.forEach(found -> addresses.add(((RecordData.Address) found).address()));
                 }
             }
         } finally {

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** The currently valid records for one question. Records that disappear from responses, and the last good response after an error, stay valid for their {@code hold} periods. Times are monotonic milliseconds. */
 final class HeldRecords {
 
-    private record Seen(Found found, long atMs) {}
+    private record Seen(RecordData found, long atMs) {}
 
     private final Hold hold;
     private final Map<Object, Seen> records = new LinkedHashMap<>();
     private long lastGoodMs;
-    private Answer.@Nullable Problem problem;
+    private DnsResult.@Nullable Problem problem;
 
     /** Stays set until a good response arrives; an error with a longer hold period does not revive the records. */
     private boolean lost;
@@ -26,13 +26,13 @@ final class HeldRecords {
         this.lastGoodMs = nowMs;
     }
 
-    void hear(Answer answer, long nowMs) {
+    void update(DnsResult answer, long nowMs) {
         if (isLost(nowMs)) {
             records.clear();
             lost = true;
         }
         switch (answer) {
-            case Answer.Records(List<Found> found) -> {
+            case DnsResult.Records(List<RecordData> found) -> {
                 lost = false;
                 problem = null;
                 lastGoodMs = nowMs;
@@ -43,12 +43,12 @@ final class HeldRecords {
                                         seen.atMs() < nowMs
                                                 && nowMs - seen.atMs() >= hold.obsoleteMs());
             }
-            case Answer.Failure(Answer.Problem why) -> problem = why;
+            case DnsResult.Failure(DnsResult.Problem reason) -> problem = reason;
         }
     }
 
     /** Returns the records that are valid at the given time. */
-    List<Found> at(long nowMs) {
+    List<RecordData> at(long nowMs) {
         return isLost(nowMs) ? List.of() : records.values().stream().map(Seen::found).toList();
     }
 
@@ -58,12 +58,12 @@ final class HeldRecords {
     }
 
     /** Returns the latest error since the last good response. */
-    Optional<Answer.Problem> problem() {
+    Optional<DnsResult.Problem> problem() {
         return Optional.ofNullable(problem);
     }
 
-    private long holdMs(Answer.Problem why) {
-        return switch (why) {
+    private long holdMs(DnsResult.Problem reason) {
+        return switch (reason) {
             case ABSENT -> hold.absentMs();
             case REFUSED -> hold.refusedMs();
             case TIMEOUT -> hold.timeoutMs();

@@ -15,87 +15,87 @@ import org.jspecify.annotations.Nullable;
 final class HostLookups {
 
     /** Bounds the cache, because clients may control the names. */
-    private static final int MAX_KNOWN = 4_096;
+    private static final int MAX_CACHED = 4_096;
 
-    private final Inquirer inquirer;
+    private final DnsClient client;
     private final long validMs;
     private final LongSupplier nowMs;
-    private final Map<Wanted, List<Consumer<@Nullable IpAddress>>> waiting = new HashMap<>();
-    private final Map<Wanted, Known> known =
+    private final Map<Key, List<Consumer<@Nullable IpAddress>>> waiting = new HashMap<>();
+    private final Map<Key, CacheEntry> cache =
             new LinkedHashMap<>() {
                 @Override
-                protected boolean removeEldestEntry(Map.Entry<Wanted, Known> eldest) {
-                    return size() > MAX_KNOWN;
+                protected boolean removeEldestEntry(Map.Entry<Key, CacheEntry> eldest) {
+                    return size() > MAX_CACHED;
                 }
             };
 
-    private record Wanted(String host, boolean v4First) {}
+    private record Key(String host, boolean v4First) {}
 
-    private record Known(IpAddress address, long untilMs) {}
+    private record CacheEntry(IpAddress address, long untilMs) {}
 
-    HostLookups(Inquirer inquirer, long validMs, LongSupplier nowMs) {
-        this.inquirer = inquirer;
+    HostLookups(DnsClient client, long validMs, LongSupplier nowMs) {
+        this.client = client;
         this.validMs = validMs;
         this.nowMs = nowMs;
     }
 
     /** Passes the address, or null if there is none, to the callback, possibly before returning. */
-    void find(String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
-        Wanted wanted = new Wanted(host.toLowerCase(Locale.ROOT), v4First);
-        Known held = known.get(wanted);
+    void find(String host, boolean v4First, Consumer<@Nullable IpAddress> callback) {
+        Key key = new Key(host.toLowerCase(Locale.ROOT), v4First);
+        CacheEntry held = cache.get(key);
         if (held != null && nowMs.getAsLong() < held.untilMs()) {
-            then.accept(held.address());
+            callback.accept(held.address());
             return;
         }
-        List<Consumer<@Nullable IpAddress>> others = waiting.get(wanted);
+        List<Consumer<@Nullable IpAddress>> others = waiting.get(key);
         if (others != null) {
-            others.add(then);
+            others.add(callback);
             return;
         }
-        waiting.put(wanted, new ArrayList<>(List.of(then)));
-        ask(wanted, Question.Type.families(v4First));
+        waiting.put(key, new ArrayList<>(List.of(callback)));
+        query(key, Question.Type.families(v4First));
     }
 
     /** Completes all pending lookups with null. */
     void abandon() {
-        List.copyOf(waiting.keySet()).forEach(wanted -> found(wanted, null));
+        List.copyOf(waiting.keySet()).forEach(key -> complete(key, null));
     }
 
-    private void ask(Wanted wanted, List<Question.Type> families) {
-        if (families.isEmpty() || inquirer.servers().isEmpty()) {
-            found(wanted, null);
+    private void query(Key key, List<Question.Type> families) {
+        if (families.isEmpty() || client.servers().isEmpty()) {
+            complete(key, null);
             return;
         }
-        Question question = new Question(wanted.host(), families.getFirst());
+        Question question = new Question(key.host(), families.getFirst());
         List<Question.Type> others = families.subList(1, families.size());
-        inquirer.ask(
+        client.resolve(
                 question,
                 (answer, _) -> {
                     IpAddress address = addressIn(answer);
                     if (address == null) {
-                        ask(wanted, others);
+                        query(key, others);
                     } else {
-                        found(wanted, address);
+                        complete(key, address);
                     }
                 });
     }
 
-    private static @Nullable IpAddress addressIn(Answer answer) {
-        return answer instanceof Answer.Records(var records)
-                        && records.getFirst() instanceof Found.Address(IpAddress address)
+    private static @Nullable IpAddress addressIn(DnsResult answer) {
+        return answer instanceof DnsResult.Records(var records)
+                        && records.getFirst() instanceof RecordData.Address(IpAddress address)
                 ? address
                 : null;
     }
 
-    private void found(Wanted wanted, @Nullable IpAddress address) {
+    private void complete(Key key, @Nullable IpAddress address) {
         if (address != null) {
             // Reinsert the entry so that the oldest is evicted first.
-            known.remove(wanted);
-            known.put(wanted, new Known(address, nowMs.getAsLong() + validMs));
+            cache.remove(key);
+            cache.put(key, new CacheEntry(address, nowMs.getAsLong() + validMs));
         }
-        List<Consumer<@Nullable IpAddress>> askers = waiting.remove(wanted);
-        if (askers != null) {
-            askers.forEach(asker -> asker.accept(address));
+        List<Consumer<@Nullable IpAddress>> callbacks = waiting.remove(key);
+        if (callbacks != null) {
+            callbacks.forEach(callback -> callback.accept(address));
         }
     }
 }

@@ -29,26 +29,26 @@ public final class NameWatch implements AutoCloseable {
     private final @Nullable EventLoopGroup group;
     private final Map<Resolvers, SectionWatch> sections = new LinkedHashMap<>();
 
-    private final Map<Resolvers, List<NameServerFigures>> figures = new LinkedHashMap<>();
+    private final Map<Resolvers, List<NameServerMetrics>> metrics = new LinkedHashMap<>();
 
     /** Key of the servers that share addresses: those of one backend with the same host name. */
-    private record Family(String backend, String name, Resolvers resolvers) {}
+    private record GroupKey(String backend, String name, Resolvers resolvers) {}
 
     private NameWatch(
             RunningProxies proxies,
             ServerControl control,
-            Map<Resolvers, List<NameServerFigures>> counted) {
-        Map<Resolvers, List<ServerFamily>> families = families(proxies, control);
+            Map<Resolvers, List<NameServerMetrics>> previousMetrics) {
+        Map<Resolvers, List<ServerGroup>> groups = groupServers(proxies, control);
         RuleSections.in(proxies.config())
-                .forEach(section -> families.computeIfAbsent(section, _ -> new ArrayList<>()));
-        Stream.concat(proxies.config().resolvers().stream(), families.keySet().stream())
+                .forEach(section -> groups.computeIfAbsent(section, _ -> new ArrayList<>()));
+        Stream.concat(proxies.config().resolvers().stream(), groups.keySet().stream())
                 .forEach(
                         section ->
-                                figures.put(
+                                metrics.put(
                                         section,
-                                        counted.getOrDefault(
-                                                section, NameServerFigures.of(section))));
-        if (families.isEmpty()) {
+                                        previousMetrics.getOrDefault(
+                                                section, NameServerMetrics.of(section))));
+        if (groups.isEmpty()) {
             group = null;
             return;
         }
@@ -56,63 +56,63 @@ public final class NameWatch implements AutoCloseable {
                 new MultiThreadIoEventLoopGroup(
                         1, new DefaultThreadFactory("names", true), NioIoHandler.newFactory());
         EventLoop loop = group.next();
-        families.forEach(
+        groups.forEach(
                 (section, members) ->
                         sections.put(
                                 section,
                                 new SectionWatch(
                                         section,
-                                        Check.present(figures.get(section), "figures"),
+                                        Check.present(metrics.get(section), "figures"),
                                         loop,
                                         members,
                                         control::nowMs)));
         sections.values().forEach(SectionWatch::start);
     }
 
-    /** Starts resolving if any server or rule uses {@code resolvers}. @param former the previous instance, whose counters carry over for unchanged sections */
+    /** Starts resolving if any server or rule uses {@code resolvers}. @param previous the previous instance, whose counters carry over for unchanged sections */
     public static NameWatch start(
-            RunningProxies proxies, ServerControl control, @Nullable NameWatch former) {
-        return new NameWatch(proxies, control, former == null ? Map.of() : former.figures);
+            RunningProxies proxies, ServerControl control, @Nullable NameWatch previous) {
+        return new NameWatch(proxies, control, previous == null ? Map.of() : previous.metrics);
     }
 
-    private static Map<Resolvers, List<ServerFamily>> families(
+    private static Map<Resolvers, List<ServerGroup>> groupServers(
             RunningProxies proxies, ServerControl control) {
-        Map<Family, List<ServerRuntime>> members = new LinkedHashMap<>();
+        Map<GroupKey, List<ServerRuntime>> members = new LinkedHashMap<>();
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {
                 ServerName naming = server.config().naming();
                 String name = server.hostName();
                 if (naming != null && naming.resolvers() != null && name != null) {
-                    Family family = new Family(backend.name(), name, naming.resolvers());
-                    members.computeIfAbsent(family, _ -> new ArrayList<>()).add(server);
+                    GroupKey key = new GroupKey(backend.name(), name, naming.resolvers());
+                    members.computeIfAbsent(key, _ -> new ArrayList<>()).add(server);
                 }
             }
         }
-        Map<Resolvers, List<ServerFamily>> bySection = new LinkedHashMap<>();
+        Map<Resolvers, List<ServerGroup>> bySection = new LinkedHashMap<>();
         members.forEach(
-                (family, servers) ->
+                (key, servers) ->
                         bySection
-                                .computeIfAbsent(family.resolvers(), _ -> new ArrayList<>())
-                                .add(new ServerFamily(family.name(), servers, control)));
+                                .computeIfAbsent(key.resolvers(), _ -> new ArrayList<>())
+                                .add(new ServerGroup(key.name(), servers, control)));
         return bySection;
     }
 
-    /** Resolves a host name asynchronously. @param section the section that a rule of this configuration names @param then receives the address, or null if there is none, normally on another thread */
+    /** Resolves a host name asynchronously. @param section the section that a rule of this configuration names @param callback receives the address, or null if there is none, normally on another thread */
     public void lookUp(
-            Resolvers section, String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
+            Resolvers section, String host, boolean v4First, Consumer<@Nullable IpAddress> callback) {
         SectionWatch watch = sections.get(section);
         if (watch == null) {
             // A request that started before a reload refers to a section that no longer exists.
-            then.accept(null);
+            callback.accept(null);
         } else {
-            watch.lookUp(host, v4First, then);
+            watch.lookUp(host, v4First, callback);
         }
     }
 
     /** Returns the name server metrics by section name. */
-    public Map<String, List<NameServerFigures>> figures() {
-        Map<String, List<NameServerFigures>> all = new LinkedHashMap<>();
-        figures.forEach((section, servers) -> all.put(section.name(), servers));
+    public Map<String, List<NameServerMetrics>> metrics() {
+        Map<String, List<NameServerMetrics>> all = new LinkedHashMap<>();
+        metrics.forEach((section, servers) -> all.put(section.name(), servers));
         return all;
     }
 

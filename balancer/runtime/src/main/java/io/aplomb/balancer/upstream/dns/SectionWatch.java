@@ -18,80 +18,80 @@ final class SectionWatch implements AutoCloseable {
 
     private final Resolvers section;
     private final EventLoop loop;
-    private final List<ServerFamily> families;
+    private final List<ServerGroup> groups;
     private final LongSupplier nowMs;
-    private final Inquirer inquirer;
-    private final KnownNames names;
+    private final DnsClient client;
+    private final ResolutionState names;
     private final HostLookups lookups;
-    private final Set<Question> open = new HashSet<>();
+    private final Set<Question> pending = new HashSet<>();
     private volatile boolean closed;
 
     SectionWatch(
             Resolvers section,
-            List<NameServerFigures> servers,
+            List<NameServerMetrics> servers,
             EventLoop loop,
-            List<ServerFamily> families,
+            List<ServerGroup> groups,
             LongSupplier nowMs) {
         this.section = section;
         this.loop = loop;
-        this.families = List.copyOf(families);
+        this.groups = List.copyOf(groups);
         this.nowMs = nowMs;
-        this.inquirer = new Inquirer(section, servers, loop);
-        this.names = new KnownNames(section.hold());
-        this.lookups = new HostLookups(inquirer, section.hold().validMs(), nowMs);
-        families.forEach(family -> names.want(family.name(), family.liking()));
+        this.client = new DnsClient(section, servers, loop);
+        this.names = new ResolutionState(section.hold());
+        this.lookups = new HostLookups(client, section.hold().validMs(), nowMs);
+        groups.forEach(group -> names.watch(group.name(), group.preference()));
     }
 
     /** Starts the periodic resolution of server names. */
     void start() {
-        if (families.isEmpty()) {
+        if (groups.isEmpty()) {
             return;
         }
         Future<?> _ =
                 loop.scheduleAtFixedRate(
-                        this::askAll, 0, section.resolveMs(), TimeUnit.MILLISECONDS);
+                        this::queryAll, 0, section.resolveMs(), TimeUnit.MILLISECONDS);
     }
 
     /** Resolves a host and passes the address, or null, to the callback. Callable from any thread. */
-    void lookUp(String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
+    void lookUp(String host, boolean v4First, Consumer<@Nullable IpAddress> callback) {
         try {
             loop.execute(
                     () -> {
                         if (closed) {
-                            then.accept(null);
+                            callback.accept(null);
                         } else {
-                            lookups.find(host, v4First, then);
+                            lookups.find(host, v4First, callback);
                         }
                     });
         } catch (RejectedExecutionException stopped) {
-            then.accept(null);
+            callback.accept(null);
         }
     }
 
-    private void askAll() {
-        names.questions(nowMs.getAsLong()).forEach(this::ask);
+    private void queryAll() {
+        names.questions(nowMs.getAsLong()).forEach(this::query);
     }
 
-    private void ask(Question question) {
-        if (!closed && open.add(question)) {
-            inquirer.ask(question, (answer, from) -> hear(question, answer, from));
+    private void query(Question question) {
+        if (!closed && pending.add(question)) {
+            client.resolve(question, (answer, from) -> onResult(question, answer, from));
         }
     }
 
-    private void hear(Question question, Answer answer, NameServerFigures from) {
-        open.remove(question);
+    private void onResult(Question question, DnsResult answer, NameServerMetrics from) {
+        pending.remove(question);
         if (closed) {
             return;
         }
         long now = nowMs.getAsLong();
         Set<Question> before = names.questions(now);
-        names.hear(question, answer, now);
+        names.update(question, answer, now);
         for (Question each : names.questions(now)) {
             if (!before.contains(each)) {
-                ask(each);
+                query(each);
             }
         }
-        families.forEach(family -> family.follow(names, from, now));
+        groups.forEach(group -> group.update(names, from, now));
     }
 
     /** Stops resolving; responses to pending queries are ignored. */
@@ -99,6 +99,6 @@ final class SectionWatch implements AutoCloseable {
     public void close() {
         closed = true;
         loop.execute(lookups::abandon);
-        loop.execute(inquirer::close);
+        loop.execute(client::close);
     }
 }

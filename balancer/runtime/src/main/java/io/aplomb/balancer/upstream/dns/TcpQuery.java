@@ -34,7 +34,7 @@ final class TcpQuery extends ChannelInboundHandlerAdapter {
     }
 
     /** Sends the query. As with {@code DnsNameResolver.query}, the caller must release the response. */
-    static Future<AddressedEnvelope<DnsResponse, InetSocketAddress>> ask(
+    static Future<AddressedEnvelope<DnsResponse, InetSocketAddress>> send(
             EventLoop loop, InetSocketAddress server, DnsQuestion question, long timeoutMs) {
         TcpQuery query = new TcpQuery(loop, server, question);
         ChannelFuture connecting =

@@ -31,20 +31,20 @@ record AgentLine(
                 at++;
                 continue;
             }
-            int end = endOfWord(line, at);
-            String word = line.substring(at, end);
+            int end = endOfToken(line, at);
+            String token = line.substring(at, end);
             at = end;
-            String lower = word.toLowerCase(Locale.ROOT);
+            String lower = token.toLowerCase(Locale.ROOT);
             switch (lower) {
-                case "up", "down", "stopped", "fail" -> health = word;
+                case "up", "down", "stopped", "fail" -> health = token;
                 case "ready", "drain", "maint" -> admin = lower;
                 default -> {
-                    if (first >= '0' && first <= '9' && word.indexOf('%') > 0) {
-                        weight = word;
+                    if (first >= '0' && first <= '9' && token.indexOf('%') > 0) {
+                        weight = token;
                     } else if (lower.startsWith(MAX_CONN)) {
-                        maxConn = word.substring(MAX_CONN.length());
+                        maxConn = token.substring(MAX_CONN.length());
                     } else if (error == null) {
-                        error = word;
+                        error = token;
                     }
                 }
             }
@@ -56,7 +56,7 @@ record AgentLine(
         return c == ' ' || c == '\t' || c == ',';
     }
 
-    private static int endOfWord(String line, int start) {
+    private static int endOfToken(String line, int start) {
         int end = start;
         while (end < line.length() && !isSeparator(line.charAt(end))) {
             end++;
@@ -65,35 +65,35 @@ record AgentLine(
     }
 
     /** Returns the text after '#' and any following whitespace. */
-    private static String description(String line, int sharp) {
-        int start = sharp + 1;
+    private static String description(String line, int hashIndex) {
+        int start = hashIndex + 1;
         while (start < line.length() && (line.charAt(start) == ' ' || line.charAt(start) == '\t')) {
             start++;
         }
         return start < line.length() ? line.substring(start) : "";
     }
 
-    boolean saysUp() {
+    boolean reportsUp() {
         return "up".equalsIgnoreCase(health);
     }
 
     /** Returns the check result shown in the statistics. @param warning the reason why a weight or limit was rejected, or null */
     CheckResult result(@Nullable String warning, long durationMs) {
-        String odd = error == null ? warning : error;
+        String problem = error == null ? warning : error;
         if (health == null) {
-            String words = "";
-            if (odd != null) {
-                words = (error == null ? "agent warns : " : "agent reports an error : ") + odd;
+            String message = "";
+            if (problem != null) {
+                message = (error == null ? "agent warns : " : "agent reports an error : ") + problem;
             }
-            return new CheckResult(CheckStatus.CHECKED, 0, durationMs, words);
+            return new CheckResult(CheckStatus.CHECKED, 0, durationMs, message);
         }
         // The reason for being down takes priority; otherwise report any error in the line.
-        boolean own = !description.isEmpty() && !(saysUp() && odd != null);
-        String why = own || odd == null ? description : odd;
+        boolean useDescription = !description.isEmpty() && !(reportsUp() && problem != null);
+        String reason = useDescription || problem == null ? description : problem;
         return new CheckResult(
-                saysUp() ? CheckStatus.L7_OK : CheckStatus.L7_STATUS,
+                reportsUp() ? CheckStatus.L7_OK : CheckStatus.L7_STATUS,
                 0,
                 durationMs,
-                "via agent : " + health + (why.isEmpty() ? "" : " (" + why + ")"));
+                "via agent : " + health + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
 }

@@ -30,8 +30,8 @@ final class CheckMeter {
         enabled = configured && (!previous.configured || previous.enabled);
         if (previous.rise == rise && previous.fall == fall) {
             health = previous.health;
-        } else if (previous.health == previous.top()) {
-            health = top();
+        } else if (previous.health == previous.maxHealth()) {
+            health = maxHealth();
         } else {
             health = previous.isUp() ? rise : 0;
         }
@@ -39,10 +39,10 @@ final class CheckMeter {
 
     /** Enables or disables the check according to a state file. @return false, without any change, if the check has since been added to or removed from the configuration */
     boolean restore(int stateBits) {
-        if (configured != ((stateBits & CheckFigures.CONFIGURED) != 0)) {
+        if (configured != ((stateBits & CheckMetrics.CONFIGURED) != 0)) {
             return false;
         }
-        enable((stateBits & CheckFigures.ENABLED) != 0);
+        enable((stateBits & CheckMetrics.ENABLED) != 0);
         return true;
     }
 
@@ -88,15 +88,15 @@ final class CheckMeter {
         return health >= rise;
     }
 
-    int top() {
+    int maxHealth() {
         return rise + fall - 1;
     }
 
     /** Sets the initial counter value. */
-    void begin(ServerCheck.Start start) {
+    void initialize(ServerCheck.Start start) {
         health =
                 switch (start) {
-                    case FULLY_UP -> top();
+                    case FULLY_UP -> maxHealth();
                     case UP -> rise;
                     case DOWN -> rise - 1;
                     case FULLY_DOWN -> 0;
@@ -129,19 +129,19 @@ final class CheckMeter {
 
     /** Updates the counter and returns whether it changed. */
     boolean countSuccess() {
-        if (health >= top()) {
+        if (health >= maxHealth()) {
             return false;
         }
         health++;
         if (health >= rise) {
-            health = top();
+            health = maxHealth();
         }
         return true;
     }
 
-    CheckFigures figures(boolean maintained) {
+    CheckMetrics metrics(boolean maintained) {
         boolean paused = !agent && configured && maintained;
-        return new CheckFigures(
+        return new CheckMetrics(
                 agent, configured, enabled, paused, inProgress, rise, fall, health, last);
     }
 }

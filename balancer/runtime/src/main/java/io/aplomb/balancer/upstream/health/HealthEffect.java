@@ -12,7 +12,7 @@ public sealed interface HealthEffect {
     }
 
     /** The {@code email-alert level} from which a line is also mailed. */
-    enum Mailed {
+    enum MailLevel {
         ALERT(1),
         NOTICE(5),
         INFO(6),
@@ -20,7 +20,7 @@ public sealed interface HealthEffect {
 
         private final int level;
 
-        Mailed(int level) {
+        MailLevel(int level) {
             this.level = level;
         }
 
@@ -31,24 +31,24 @@ public sealed interface HealthEffect {
     }
 
     /** The counts appended to a log line. */
-    enum Ending {
+    enum Suffix {
         PLAIN,
         SERVERS_LEFT,
         SERVERS_ONLINE
     }
 
     /** Logs a line, using the counts after the change. */
-    record Log(Severity severity, String text, Ending ending, Mailed mailed)
+    record Log(Severity severity, String text, Suffix suffix, MailLevel mailLevel)
             implements HealthEffect {
 
         /** Creates a line that is not mailed. */
-        public Log(Severity severity, String text, Ending ending) {
-            this(severity, text, ending, Mailed.NEVER);
+        public Log(Severity severity, String text, Suffix suffix) {
+            this(severity, text, suffix, MailLevel.NEVER);
         }
 
         /** Returns the complete line. */
-        public String line(FarmCounts counts) {
-            return switch (ending) {
+        public String line(BackendCounts counts) {
+            return switch (suffix) {
                 case PLAIN -> text;
                 case SERVERS_LEFT -> text + counts.left();
                 case SERVERS_ONLINE -> text + counts.online();

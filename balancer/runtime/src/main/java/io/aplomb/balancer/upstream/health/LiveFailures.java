@@ -10,26 +10,26 @@ public final class LiveFailures {
     private long lastFailureMs;
 
     /** Time of the last failure, or of the start of a later trial. */
-    private long restsFromMs;
+    private long suspendedFromMs;
 
     public LiveFailures(FailureLimit limit) {
         this.limit = limit;
     }
 
     /** Returns whether the server is suspended. */
-    public boolean resting(long nowMs) {
-        return failures >= limit.failures() && nowMs - restsFromMs <= limit.restMs();
+    public boolean isSuspended(long nowMs) {
+        return failures >= limit.failures() && nowMs - suspendedFromMs <= limit.suspendMs();
     }
 
     /** Returns the time at which a suspended server gets its trial request. */
-    public long restsUntilMs() {
-        return restsFromMs + limit.restMs() + 1;
+    public long suspendedUntilMs() {
+        return suspendedFromMs + limit.suspendMs() + 1;
     }
 
     /** Records that a request was sent to the server. After a suspension, this is the trial. */
     public void chosen(long nowMs) {
-        if (failures > 0 && nowMs - restsFromMs > limit.restMs()) {
-            restsFromMs = nowMs;
+        if (failures > 0 && nowMs - suspendedFromMs > limit.suspendMs()) {
+            suspendedFromMs = nowMs;
         }
     }
 
@@ -37,12 +37,12 @@ public final class LiveFailures {
     public void failed(long nowMs) {
         failures++;
         lastFailureMs = nowMs;
-        restsFromMs = nowMs;
+        suspendedFromMs = nowMs;
     }
 
     /** Records a successful request, which resets the failure count only after a trial. */
     public void succeeded() {
-        if (lastFailureMs < restsFromMs) {
+        if (lastFailureMs < suspendedFromMs) {
             failures = 0;
         }
     }

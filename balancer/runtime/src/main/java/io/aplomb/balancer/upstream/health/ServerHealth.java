@@ -1,8 +1,8 @@
 package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck;
-import io.aplomb.balancer.upstream.health.HealthEffect.Ending;
-import io.aplomb.balancer.upstream.health.HealthEffect.Mailed;
+import io.aplomb.balancer.upstream.health.HealthEffect.Suffix;
+import io.aplomb.balancer.upstream.health.HealthEffect.MailLevel;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class ServerHealth {
     private final HealthSettings settings;
     private final CheckMeter check;
     private final CheckMeter agent;
-    private final StateMachine machine;
+    private final ServerStateMachine machine;
     private int userWeight;
     private int consecutiveErrors;
     private long failedChecks;
@@ -30,7 +30,7 @@ public final class ServerHealth {
         this.settings = settings;
         this.check = new CheckMeter(false, checks.enabled(), checks.rise(), checks.fall());
         this.agent = new CheckMeter(true, checks.agent() != null, 1, 1);
-        this.machine = new StateMachine(settings, check, agent, nowMs);
+        this.machine = new ServerStateMachine(settings, check, agent, nowMs);
         this.userWeight = settings.weight();
     }
 
@@ -78,12 +78,12 @@ public final class ServerHealth {
     }
 
     /** Returns a snapshot of the health check. */
-    public CheckFigures check() {
+    public CheckMetrics check() {
         return machine.check();
     }
 
     /** Returns a snapshot of the agent check. */
-    public CheckFigures agent() {
+    public CheckMetrics agent() {
         return machine.agent();
     }
 
@@ -154,7 +154,7 @@ public final class ServerHealth {
         long delayMs = checks.interMs();
         if (health == 0 && checks.downInterMs() > 0) {
             delayMs = checks.downInterMs();
-        } else if (health != 0 && health != check.top() && checks.fastInterMs() > 0) {
+        } else if (health != 0 && health != check.maxHealth() && checks.fastInterMs() > 0) {
             delayMs = checks.fastInterMs();
         }
         return spread(delayMs, spreadPercent, random);
@@ -162,8 +162,8 @@ public final class ServerHealth {
 
     /** Returns {@code agent-inter} with the same jitter as {@link #nextCheckDelayMs}. */
     public long nextAgentCheckDelayMs(int spreadPercent, double random) {
-        ServerCheck.Agent asked = settings.check().agent();
-        return spread(asked == null ? 0 : asked.interMs(), spreadPercent, random);
+        ServerCheck.Agent agentSettings = settings.check().agent();
+        return spread(agentSettings == null ? 0 : agentSettings.interMs(), spreadPercent, random);
     }
 
     private static long spread(long delayMs, int spreadPercent, double random) {
@@ -201,7 +201,7 @@ public final class ServerHealth {
         }
         var effects = new ArrayList<HealthEffect>();
         count(check, result, effects);
-        judge(check, result, effects, nowMs);
+        applyVerdict(check, result, effects, nowMs);
         return effects;
     }
 
@@ -214,8 +214,8 @@ public final class ServerHealth {
                     case FAILED -> countFailure(meter, result);
                     case PASSED, CONDITIONAL -> meter.countSuccess();
                 };
-        boolean telling = result.status().verdict() != CheckStatus.Verdict.NEUTRAL;
-        if (settings.logChecks() && telling && (moved || changed)) {
+        boolean significant = result.status().verdict() != CheckStatus.Verdict.NEUTRAL;
+        if (settings.logChecks() && significant && (moved || changed)) {
             effects.add(checkLog(meter, result));
         }
     }
@@ -240,7 +240,7 @@ public final class ServerHealth {
                     case PASSED -> "succeeded";
                     case CONDITIONAL -> "conditionally succeeded";
                 };
-        String upWord = userWeight > 0 ? " UP" : " DRAIN";
+        String upText = userWeight > 0 ? " UP" : " DRAIN";
         String text =
                 "%s check for %sserver %s %s%s, status: %s%s."
                         .formatted(
@@ -249,13 +249,13 @@ public final class ServerHealth {
                                 settings.fullName(),
                                 outcome,
                                 result.logText(),
-                                meter.figures(false).count(),
-                                meter.isUp() ? upWord : " DOWN");
-        return new HealthEffect.Log(Severity.NOTICE, text, Ending.PLAIN, Mailed.INFO);
+                                meter.metrics(false).count(),
+                                meter.isUp() ? upText : " DOWN");
+        return new HealthEffect.Log(Severity.NOTICE, text, Suffix.PLAIN, MailLevel.INFO);
     }
 
     /** Changes the server state according to a result. The server is up only if both checks agree. */
-    private void judge(
+    private void applyVerdict(
             CheckMeter meter, CheckResult result, List<HealthEffect> effects, long nowMs) {
         if (machine.inMaintenance()) {
             return;
@@ -279,7 +279,7 @@ public final class ServerHealth {
             case PASSED -> {
                 boolean stoppingByCheck =
                         meter.isAgent() && machine.state() == ServerState.STOPPING;
-                if (machine.checksHaveItUp() && !stoppingByCheck) {
+                if (machine.allChecksUp() && !stoppingByCheck) {
                     machine.start(reason, effects, nowMs);
                 }
             }
@@ -289,11 +289,11 @@ public final class ServerHealth {
     // Agent (manual 5.2, "agent-check")
 
     /** Applies an agent reply: first the administrative state, then weight and limit, then health. */
-    public List<HealthEffect> agentEnded(AgentAnswer answer, long nowMs) {
+    public List<HealthEffect> agentEnded(AgentReply answer, long nowMs) {
         return switch (answer) {
-            case AgentAnswer.Line(String text, long durationMs) ->
-                    agentSaid(AgentLine.parse(text), durationMs, nowMs);
-            case AgentAnswer.Incomplete(long durationMs) ->
+            case AgentReply.Line(String text, long durationMs) ->
+                    applyAgentLine(AgentLine.parse(text), durationMs, nowMs);
+            case AgentReply.Incomplete(long durationMs) ->
                     agentResult(
                             new CheckResult(
                                     agent.last().status(),
@@ -301,7 +301,7 @@ public final class ServerHealth {
                                     durationMs,
                                     "Ignoring incomplete line from agent"),
                             nowMs);
-            case AgentAnswer.Failure(CheckResult result) -> agentResult(result, nowMs);
+            case AgentReply.Failure(CheckResult result) -> agentResult(result, nowMs);
         };
     }
 
@@ -310,28 +310,28 @@ public final class ServerHealth {
         count(agent, result, effects);
         boolean reached = result.status().hasCode();
         if (reached) {
-            judge(agent, result, effects, nowMs);
+            applyVerdict(agent, result, effects, nowMs);
         }
         return effects;
     }
 
-    private List<HealthEffect> agentSaid(AgentLine line, long durationMs, long nowMs) {
+    private List<HealthEffect> applyAgentLine(AgentLine line, long durationMs, long nowMs) {
         var effects = new ArrayList<HealthEffect>();
         if (line.health() != null) {
-            agent.health(line.saysUp() ? agent.top() : 0);
+            agent.health(line.reportsUp() ? agent.maxHealth() : 0);
         }
-        String adminWord = line.admin();
-        if (adminWord != null) {
-            effects.addAll(adminWord(adminWord, nowMs));
+        String adminState = line.admin();
+        if (adminState != null) {
+            effects.addAll(applyAdminState(adminState, nowMs));
         }
-        String warning = agentNumbers(line, effects);
+        String warning = applyAgentLimits(line, effects);
 
         effects.addAll(agentResult(line.result(warning, durationMs), nowMs));
         return effects;
     }
 
-    private List<HealthEffect> adminWord(String word, long nowMs) {
-        return switch (word) {
+    private List<HealthEffect> applyAdminState(String keyword, long nowMs) {
+        return switch (keyword) {
             case "ready" -> ready(nowMs);
             // Management guide 9.3, "disable agent": replies that would alter the weight are
             // ignored.
@@ -341,38 +341,38 @@ public final class ServerHealth {
     }
 
     /** Applies the weight and the connection limit. Returns the reason if one was rejected. */
-    private @Nullable String agentNumbers(AgentLine line, List<HealthEffect> effects) {
-        String refusal = null;
+    private @Nullable String applyAgentLimits(AgentLine line, List<HealthEffect> effects) {
+        String error = null;
         String percent = line.weight();
         if (percent != null && agent.isEnabled()) {
-            WantedNumber wanted =
-                    WantedNumber.weight(percent, settings.weight(), settings.fixedWeights());
-            refusal = wanted.refusal();
-            if (refusal == null) {
-                effects.addAll(weigh(wanted.value()));
+            ParsedSetting wanted =
+                    ParsedSetting.weight(percent, settings.weight(), settings.fixedWeights());
+            error = wanted.error();
+            if (error == null) {
+                effects.addAll(changeWeight(wanted.value()));
             }
         }
         String limit = line.maxConn();
         if (limit != null) {
-            WantedNumber wanted = WantedNumber.maxConn(limit);
-            if (wanted.refusal() == null) {
+            ParsedSetting wanted = ParsedSetting.maxConn(limit);
+            if (wanted.error() == null) {
                 effects.add(new HealthEffect.LimitConnections(wanted.value()));
-            } else if (refusal == null) {
-                refusal = wanted.refusal();
+            } else if (error == null) {
+                error = wanted.error();
             }
         }
-        return refusal == null ? null : refusal.strip();
+        return error == null ? null : error.strip();
     }
 
     /** Sets the weight (0 to 256). Has no effect if it is unchanged. */
-    public List<HealthEffect> weigh(int weight) {
+    public List<HealthEffect> changeWeight(int weight) {
         if (weight == userWeight) {
             return List.of();
         }
         userWeight = weight;
         var effects = new ArrayList<HealthEffect>();
         effects.add(new HealthEffect.Republish());
-        machine.remindOfDrain(effects);
+        machine.logRemainingDrain(effects);
         return effects;
     }
 
@@ -414,7 +414,7 @@ public final class ServerHealth {
         if (machine.isTracking()) {
             return List.of();
         }
-        check.health(wanted == ServerState.STOPPED ? 0 : check.top());
+        check.health(wanted == ServerState.STOPPED ? 0 : check.maxHealth());
         return force(wanted, nowMs);
     }
 
@@ -423,7 +423,7 @@ public final class ServerHealth {
         if (!agent.isEnabled()) {
             return List.of();
         }
-        agent.health(isUp ? agent.top() : 0);
+        agent.health(isUp ? agent.maxHealth() : 0);
         return force(isUp ? ServerState.RUNNING : ServerState.STOPPED, nowMs);
     }
 
@@ -479,9 +479,9 @@ public final class ServerHealth {
         return machine.administer(mode, set, nowMs);
     }
 
-    /** Records that the server's name no longer resolves. @param why text for the log, such as "DNS NX status" */
-    public List<HealthEffect> nameLost(String why, long nowMs) {
-        return machine.nameLost(why, nowMs);
+    /** Records that the server's name no longer resolves. @param reason text for the log, such as "DNS NX status" */
+    public List<HealthEffect> nameLost(String reason, long nowMs) {
+        return machine.nameLost(reason, nowMs);
     }
 
     /** Records that the server's name resolves. */
@@ -490,31 +490,31 @@ public final class ServerHealth {
     }
 
     /** Returns a snapshot for the servers that {@code track} this one. Each has a higher number than the previous. */
-    public Standing standing() {
-        return machine.standing();
+    public TrackedState trackedState() {
+        return machine.trackedState();
     }
 
     /** Adopts the state of the server named by {@code track}. Must be called after each change of that server. @param leader its snapshot; one older than the last applied is ignored, so threads may deliver them in any order */
-    public List<HealthEffect> follow(Standing leader, long nowMs) {
+    public List<HealthEffect> follow(TrackedState leader, long nowMs) {
         return machine.follow(leader, nowMs);
     }
 
     /** Initializes the state from the tracked server at startup, without reporting a change. */
-    public List<HealthEffect> beginAs(Standing leader) {
-        return machine.beginAs(leader);
+    public List<HealthEffect> initializeFrom(TrackedState leader) {
+        return machine.initializeFrom(leader);
     }
 
     /** Initializes a server created by {@code add server}. Its checks start disabled; once enabled, they can run before the server itself is enabled. */
-    public List<HealthEffect> beginAsAdded() {
+    public List<HealthEffect> initializeAsAdded() {
         check.enable(false);
         agent.enable(false);
-        machine.beginAsAdded();
+        machine.initializeAsAdded();
         return List.of();
     }
 
     /** Initializes a server whose name is unresolved at startup, without reporting a change. */
-    public List<HealthEffect> beginUnresolved() {
-        return machine.beginUnresolved();
+    public List<HealthEffect> initializeUnresolved() {
+        return machine.initializeUnresolved();
     }
 
     /** Advances or ends slow start. Must be called when {@link #rampTickDelayMs} has elapsed. */

@@ -6,8 +6,8 @@ import java.util.Set;
 record StatusText(
         ServerState state,
         Set<AdminMode> admin,
-        CheckFigures check,
-        CheckFigures agent,
+        CheckMetrics check,
+        CheckMetrics agent,
         String trackedName) {
 
     @Override
@@ -44,8 +44,8 @@ record StatusText(
         return check.enabled() && check.health() > 0 ? "DOWN " + check.count() : "DOWN";
     }
 
-    private String withCount(String word) {
-        return check.enabled() && !check.isPerfect() ? word + " " + check.count() : word;
+    private String withCount(String label) {
+        return check.enabled() && !check.isFullyUp() ? label + " " + check.count() : label;
     }
 
     /** Returns the first field of {@code X-Haproxy-Server-State} (manual 4.2, "http-check send-state"). */

@@ -33,11 +33,11 @@ public final class RequestCopy {
         this.target = target;
         this.maxBodyBytes = maxBodyBytes;
         this.head = new HttpHead(session.headLimits());
-        this.stream = new Stream(session.world(), head, new HttpHead(session.headLimits()));
+        this.stream = new Stream(session.environment(), head, new HttpHead(session.headLimits()));
     }
 
     /** Starts the copies that the rules request, except those that exceed their limits. @param request the request as it is sent to its own server @return the copies that wait for the body; mutable unless empty */
-    public static List<RequestCopy> begin(
+    public static List<RequestCopy> start(
             SessionContext session, Stream original, HttpHead request) {
         List<HttpAction.Mirror> rules = original.ruleState().mirrors();
         if (rules.isEmpty()) {
@@ -45,7 +45,7 @@ public final class RequestCopy {
         }
         List<RequestCopy> waiting = new ArrayList<>();
         for (HttpAction.Mirror rule : rules) {
-            RequestCopy copy = begin(rule, session, original, request);
+            RequestCopy copy = start(rule, session, original, request);
             if (copy != null && rule.withBody()) {
                 waiting.add(copy);
             } else if (copy != null) {
@@ -55,7 +55,7 @@ public final class RequestCopy {
         return waiting;
     }
 
-    private static @Nullable RequestCopy begin(
+    private static @Nullable RequestCopy start(
             HttpAction.Mirror rule, SessionContext session, Stream original, HttpHead request) {
         BackendRuntime target = original.proxies().backend(rule.backend());
         if (target == null) {
@@ -71,7 +71,7 @@ public final class RequestCopy {
             return null;
         }
         RequestCopy copy = new RequestCopy(session, target, rule.maxBodyBytes());
-        if (copy.takeHead(original, request, rule.withBody())) {
+        if (copy.copyHead(original, request, rule.withBody())) {
             return copy;
         }
         copy.drop();
@@ -79,8 +79,8 @@ public final class RequestCopy {
     }
 
     /** Copies the head. Returns false if rules made it too long or the target's rules reject it. */
-    private boolean takeHead(Stream original, HttpHead request, boolean withBody) {
-        stream.open(original.entrance());
+    private boolean copyHead(Stream original, HttpHead request, boolean withBody) {
+        stream.open(original.acceptingListener());
         stream.client().copy(original.client());
         stream.variables().copyTransaction(original.variables());
         stream.backend(target);
@@ -95,7 +95,7 @@ public final class RequestCopy {
         head.remove(FieldName.EXPECT);
         boolean passes =
                 HttpRules.runRequest(target.config().rules().httpRequest(), target.config(), stream)
-                        .goesOn();
+                        .continues();
         Framing.restoreFields(head);
         return passes && head.set(FieldName.CONNECTION, "close");
     }
@@ -129,7 +129,7 @@ public final class RequestCopy {
 
     /** Sends the complete copy in a separate task, so that no failure affects the original request. */
     public void send() {
-        session.loop().execute(new Delivery(session, target, stream, body.toByteArray())::begin);
+        session.loop().execute(new MirrorDelivery(session, target, stream, body.toByteArray())::start);
     }
 
     /** Discards a copy that will not be completed. */

@@ -9,7 +9,7 @@ public final class OutlierHistory {
     private long untilMs = Long.MIN_VALUE;
 
     /** Returns whether another server may be ejected. At least one ejection is allowed, but never of the last server. */
-    public static boolean hasRoom(Resilience.Ejection settings, int serving, int ejected) {
+    public static boolean mayEject(Resilience.Ejection settings, int serving, int ejected) {
         int allowed = Math.max(1, (serving + ejected) * settings.maxSharePercent() / 100);
         return serving > 1 && ejected < allowed;
     }

@@ -6,24 +6,24 @@ public final class RateCredit {
     private static final int BURST_BYTES = 128 << 10;
 
     private final double msPerByte;
-    private final double mostMs;
-    private double leftMs;
+    private final double maxMs;
+    private double remainingMs;
 
     /** Creates a credit for a positive rate, which the peer may lag behind by the grace period. */
     public RateCredit(int bytesPerSecond, long graceMs) {
         this.msPerByte = 1_000.0 / bytesPerSecond;
-        this.mostMs = graceMs + BURST_BYTES * msPerByte;
-        this.leftMs = (double) graceMs;
+        this.maxMs = graceMs + BURST_BYTES * msPerByte;
+        this.remainingMs = (double) graceMs;
     }
 
     /** Adds credit for bytes that the peer has sent or received. */
     public void transferred(int bytes) {
-        leftMs = Math.min(mostMs, leftMs + bytes * msPerByte);
+        remainingMs = Math.min(maxMs, remainingMs + bytes * msPerByte);
     }
 
     /** Deducts time spent waiting for the peer and returns whether the credit covers it. */
     public boolean spend(int waitedMs) {
-        leftMs -= waitedMs;
-        return leftMs >= 0;
+        remainingMs -= waitedMs;
+        return remainingMs >= 0;
     }
 }

@@ -25,7 +25,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.Waiter;
-import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.upstream.balance.Selection;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.net.IpAddress;
@@ -50,13 +50,13 @@ final class Playback {
     /** A port with no listener. */
     private static final int DEAD_PORT = 1;
 
-    final List<String> originGot = new ArrayList<>();
-    final List<String> clientGot = new ArrayList<>();
+    final List<String> originReceived = new ArrayList<>();
+    final List<String> clientReceived = new ArrayList<>();
     final List<String> logLines = new ArrayList<>();
 
     private final RecordedCase recorded;
     private final RunningProxies proxies;
-    private final FakeWorld world;
+    private final FakeEnvironment environment;
     private final HttpHead requestHead = new HttpHead();
     private final HttpHead responseHead = new HttpHead();
     private Stream stream;
@@ -68,9 +68,9 @@ final class Playback {
                 new RunningProxies(
                         load(recorded.configuration()),
                         100,
-                        FakeWorld.clockAt(recorded.nowSeconds),
+                        FakeEnvironment.clockAt(recorded.nowSeconds),
                         1);
-        this.world = new FakeWorld(proxies, recorded.nowSeconds);
+        this.environment = new FakeEnvironment(proxies, recorded.nowSeconds);
         this.stream = newStream();
     }
 
@@ -97,14 +97,14 @@ final class Playback {
         @Override
         public Content read(String path) {
             if (path.equals("/dev/null")) {
-                return new Content.Octets(Bytes.EMPTY);
+                return new Content.Data(Bytes.EMPTY);
             }
-            return new Content.Octets(Bytes.of(RecordedCase.resource(path).getBytes(ISO_8859_1)));
+            return new Content.Data(Bytes.of(RecordedCase.resource(path).getBytes(ISO_8859_1)));
         }
     }
 
     private Stream newStream() {
-        return new Stream(world, requestHead, responseHead);
+        return new Stream(environment, requestHead, responseHead);
     }
 
     void play() {
@@ -115,8 +115,8 @@ final class Playback {
                 stream = newStream();
                 connect();
             } else {
-                String answer = open ? exchange(request) : "";
-                clientGot.add(answer + (open ? "" : CLOSED));
+                String response = open ? exchange(request) : "";
+                clientReceived.add(response + (open ? "" : CLOSED));
                 stream.resetForNextRequest();
             }
         }
@@ -135,9 +135,9 @@ final class Playback {
         HeadParser parser = HeadParser.ofRequests(HeadLimits.DEFAULT, Compliance.STRICT);
         HttpHead request = requestHead;
         HeadParser.Result result = parser.parse(in, request);
-        String answer;
+        String response;
         if (result == HeadParser.Result.ERROR) {
-            answer = send(ErrorKind.BAD_REQUEST.answer(stream, false));
+            response = send(ErrorKind.BAD_REQUEST.recordAndReply(stream, false));
         } else {
             String body = in.toString(ISO_8859_1);
             stream.requestBody(new Body(body, request.contentLength()));
@@ -145,10 +145,10 @@ final class Playback {
             stream.requestArrived();
             boolean bodyRead =
                     request.contentLength() <= body.length() && !request.expectsContinue();
-            answer = run(request, bodyRead, body);
+            response = run(request, bodyRead, body);
         }
         log();
-        return answer;
+        return response;
     }
 
     private boolean mayKeep(HttpHead request, boolean bodyRead) {
@@ -166,28 +166,28 @@ final class Playback {
         }
         stream.tables().requestArrived();
         Verdict verdict = RequestPhases.frontend(stream);
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return ended(verdict, mayKeep);
         }
         BackendRuntime backend = RequestPhases.chooseBackend(stream);
         if (backend == null) {
-            return send(ErrorKind.NO_BACKEND.answer(stream, mayKeep));
+            return send(ErrorKind.NO_BACKEND.recordAndReply(stream, mayKeep));
         }
         stream.backend(backend);
         verdict = RequestPhases.backend(stream);
-        if (verdict.goesOn()) {
+        if (verdict.continues()) {
             verdict = RequestPhases.beforeServer(stream);
         }
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return ended(verdict, mayKeep);
         }
         ServerRuntime server = assign(backend);
         if (server == null) {
-            return send(ErrorKind.NO_SERVER.answer(stream, mayKeep));
+            return send(ErrorKind.NO_SERVER.recordAndReply(stream, mayKeep));
         }
         stream.server(server);
         verdict = RequestPhases.serverRedirect(server, stream);
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return ended(verdict, mayKeep);
         }
         return forward(request, server, body, mayKeep);
@@ -195,32 +195,32 @@ final class Playback {
 
     private @Nullable ServerRuntime assign(BackendRuntime backend) {
         PersistenceState persistence = stream.persistence();
-        Wish wish = new Wish(new Selection(new Random(1)));
-        wish.reset(0).prefer(persistence.preferred(), persistence.evenIfDown());
+        ServerRequest serverRequest = new ServerRequest(new Selection(new Random(1)));
+        serverRequest.reset(0).prefer(persistence.preferred(), persistence.evenIfDown());
         Assignment result = new Assignment();
-        backend.assign(wish, NOBODY, result);
+        backend.assign(serverRequest, NO_OP_WAITER, result);
         return result.server();
     }
 
-    private static final Waiter NOBODY =
+    private static final Waiter NO_OP_WAITER =
             new Waiter() {
                 @Override
                 public void granted(ServerRuntime server, int position) {}
 
                 @Override
-                public void sentBack(int position) {}
+                public void redispatch(int position) {}
             };
 
     private String forward(HttpHead request, ServerRuntime server, String body, boolean mayKeep) {
         if (server.port() == DEAD_PORT) {
-            return send(ErrorKind.CONNECT_FAILED.answer(stream, mayKeep));
+            return send(ErrorKind.CONNECT_FAILED.recordAndReply(stream, mayKeep));
         }
-        originGot.add(Parsed.normalized(request) + body);
+        originReceived.add(Normalizer.normalized(request) + body);
         ByteBuf in = Unpooled.copiedBuffer(recorded.response, ISO_8859_1);
         HttpHead response = responseHead;
         HeadParser parser = HeadParser.ofResponses(HeadLimits.DEFAULT, Compliance.STRICT);
         if (parser.parse(in, response) != HeadParser.Result.COMPLETE) {
-            return send(ErrorKind.BAD_RESPONSE.answer(stream, mayKeep));
+            return send(ErrorKind.BAD_RESPONSE.recordAndReply(stream, mayKeep));
         }
         stream.responseArrived();
         if (TcpRules.responseContent(stream.backendConfig(), stream) != TcpVerdict.ACCEPT) {
@@ -228,13 +228,13 @@ final class Playback {
             return "";
         }
         Verdict verdict = ResponsePhases.response(stream);
-        if (!verdict.goesOn()) {
+        if (!verdict.continues()) {
             return ended(verdict, mayKeep);
         }
-        stream.figures().status(response.status());
+        stream.metrics().status(response.status());
         open = mayKeep;
         boolean withBody = request.methodToken() != HttpMethod.HEAD;
-        return Parsed.normalized(response) + (withBody ? in.toString(ISO_8859_1) : "");
+        return Normalizer.normalized(response) + (withBody ? in.toString(ISO_8859_1) : "");
     }
 
     private String ended(Verdict verdict, boolean mayKeep) {
@@ -244,7 +244,7 @@ final class Playback {
     private String send(PreparedReply reply) {
         open = !reply.close();
         if (reply.status() > 0) {
-            stream.figures().status(reply.status());
+            stream.metrics().status(reply.status());
         }
         return new String(reply.bytes(), ISO_8859_1);
     }
@@ -255,7 +255,7 @@ final class Playback {
         }
         StringBuilder out = new StringBuilder();
         stream.frontendConfig().log().format().render(stream, out);
-        logLines.add(Parsed.logTail(out.toString()));
+        logLines.add(Normalizer.logTail(out.toString()));
     }
 
     /** A body with as much content as the recording contains. */
@@ -266,7 +266,7 @@ final class Playback {
         }
 
         @Override
-        public int octet(int index) {
+        public int byteAt(int index) {
             return text.charAt(index);
         }
 

@@ -15,8 +15,8 @@ final class RecordedCase {
     final List<String> frontendLines = new ArrayList<>();
     final List<String> backendLines = new ArrayList<>();
     final List<String> requests = new ArrayList<>();
-    final List<String> originGot = new ArrayList<>();
-    final List<String> clientGot = new ArrayList<>();
+    final List<String> originReceived = new ArrayList<>();
+    final List<String> clientReceived = new ArrayList<>();
     final List<String> logLines = new ArrayList<>();
     String response = "";
     long nowSeconds;
@@ -32,7 +32,7 @@ final class RecordedCase {
             if (line.startsWith("== ")) {
                 cases.add(new RecordedCase(line.substring(3)));
             } else {
-                cases.getLast().take(line.substring(0, 6).strip(), line.substring(7));
+                cases.getLast().addLine(line.substring(0, 6).strip(), line.substring(7));
             }
         }
         return cases;
@@ -49,8 +49,8 @@ final class RecordedCase {
         }
     }
 
-    private void take(String word, String text) {
-        switch (word) {
+    private void addLine(String keyword, String text) {
+        switch (keyword) {
             case "cfg" -> {
                 if (text.startsWith("be:")) {
                     backendLines.add(text.substring(3).strip());
@@ -60,12 +60,12 @@ final class RecordedCase {
             }
             case "req" -> requests.add(unescape(text));
             case "rsp" -> response = unescape(text);
-            case "origin" -> originGot.add(unescape(text));
-            case "client" -> clientGot.add(unescape(text));
+            case "origin" -> originReceived.add(unescape(text));
+            case "client" -> clientReceived.add(unescape(text));
             case "log" -> logLines.add(unescape(text));
             case "now" -> nowSeconds = Long.parseLong(text);
             case "opt" -> waited |= text.startsWith("wait");
-            default -> throw new IllegalArgumentException("unknown keyword " + word);
+            default -> throw new IllegalArgumentException("unknown keyword " + keyword);
         }
     }
 

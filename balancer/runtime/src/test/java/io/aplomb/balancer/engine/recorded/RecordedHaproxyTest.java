@@ -46,7 +46,7 @@ final class RecordedHaproxyTest {
                     Map.entry("insert-dynamic-port80", "dynamic cookies are refused likewise"));
 
     @TestFactory
-    Stream<DynamicTest> answers_ownReplies_areHaproxys() {
+    Stream<DynamicTest> responses_locallyGenerated_areHaproxys() {
         return tests("answers.txt");
     }
 
@@ -78,22 +78,22 @@ final class RecordedHaproxyTest {
     private static void compare(RecordedCase recorded) {
         Playback playback = new Playback(recorded);
         playback.play();
-        assertThat(playback.originGot)
+        assertThat(playback.originReceived)
                 .as("what the server got")
-                .isEqualTo(recorded.originGot.stream().map(Parsed::normalized).toList());
-        assertThat(clients(playback.clientGot, recorded))
+                .isEqualTo(recorded.originReceived.stream().map(Normalizer::normalized).toList());
+        assertThat(clients(playback.clientReceived, recorded))
                 .as("what the client got")
-                .isEqualTo(clients(recorded.clientGot, recorded));
+                .isEqualTo(clients(recorded.clientReceived, recorded));
         assertThat(playback.logLines)
                 .as("the log")
-                .isEqualTo(recorded.logLines.stream().map(Parsed::logTail).toList());
+                .isEqualTo(recorded.logLines.stream().map(Normalizer::logTail).toList());
     }
 
     /** Normalizes what the clients received. If a server responded, the connection fields are the data path's concern. If the recorder waited, HAProxy's timeouts closed the connection after the response. */
     private static List<String> clients(List<String> got, RecordedCase recorded) {
         Stream<String> messages = got.stream();
-        if (!recorded.originGot.isEmpty()) {
-            messages = messages.map(Parsed::normalized);
+        if (!recorded.originReceived.isEmpty()) {
+            messages = messages.map(Normalizer::normalized);
         }
         if (recorded.waited) {
             messages = messages.map(message -> message.replace("<closed>", ""));

@@ -54,7 +54,7 @@ final class RequestLogTest {
     }
 
     @Test
-    void ended_dontlogNormal_tellsFailuresOnly() throws Exception {
+    void ended_dontlogNormal_logsFailuresOnly() throws Exception {
         String line =
                 lines(
                         "option dontlog-normal",
@@ -67,14 +67,14 @@ final class RequestLogTest {
     }
 
     @Test
-    void ended_dontlognull_tellsConnectionsWithDataOnly() throws Exception {
+    void ended_dontlognull_logsConnectionsWithDataOnly() throws Exception {
         String line =
                 lines(
                         "option dontlognull",
                         stream -> {
-                            stream.figures().addFromClient(-10);
+                            stream.metrics().addFromClient(-10);
                             log.ended(stream);
-                            stream.figures().addFromClient(1);
+                            stream.metrics().addFromClient(1);
                             failed(stream);
                         });
 
@@ -82,7 +82,7 @@ final class RequestLogTest {
     }
 
     @Test
-    void ended_levelOfARule_countsMore() throws Exception {
+    void ended_levelSetByARule_takesPrecedence() throws Exception {
         String line =
                 lines(
                         "",
@@ -97,16 +97,16 @@ final class RequestLogTest {
     }
 
     @Test
-    void begun_logasap_writesTheOnlyLine() throws Exception {
+    void started_logasap_writesTheOnlyLine() throws Exception {
         String line =
                 lines(
                         "option logasap",
                         stream -> {
-                            log.begun(stream);
+                            log.established(stream);
                             failed(stream);
                             stream.resetForNextRequest();
-                            stream.figures().status(201);
-                            log.begun(stream);
+                            stream.metrics().status(201);
+                            log.established(stream);
                         });
 
         assertThat(line).isEqualTo("<6>200 ----\n");
@@ -114,7 +114,7 @@ final class RequestLogTest {
     }
 
     private void failed(Stream stream) {
-        stream.figures().status(504);
+        stream.metrics().status(504);
         stream.termination().end(Cause.SERVER_TIMEOUT, Phase.HEADERS);
         log.ended(stream);
     }
@@ -133,12 +133,12 @@ final class RequestLogTest {
                 """
                         .formatted(receiver.getLocalPort(), option);
         RunningProxies proxies =
-                new RunningProxies(Playback.load(config), 10, FakeWorld.clockAt(0), 1);
-        Stream stream = new Stream(new FakeWorld(proxies, 0), new HttpHead(), new HttpHead());
+                new RunningProxies(Playback.load(config), 10, FakeEnvironment.clockAt(0), 1);
+        Stream stream = new Stream(new FakeEnvironment(proxies, 0), new HttpHead(), new HttpHead());
         stream.client().open(IpAddress.LOOPBACK_V4, 1, IpAddress.LOOPBACK_V4, 80, 1);
         stream.open(proxies.frontends().iterator().next().listeners().getFirst());
-        stream.figures().addFromClient(10);
-        stream.figures().status(200);
+        stream.metrics().addFromClient(10);
+        stream.metrics().status(200);
         events.accept(stream);
         return receive();
     }

@@ -85,7 +85,7 @@ final class LogDispatcherTest {
     }
 
     @Test
-    void log_sampling_sendsThePlacesOfEachRound() throws Exception {
+    void log_sampling_sendsTheConfiguredPositionsOfEachCycle() throws Exception {
         try (DatagramSocket receiver = receiver()) {
             Sampling sampling =
                     new Sampling(List.of(new Sampling.Range(1, 1), new Sampling.Range(3, 3)), 3);
@@ -155,7 +155,7 @@ final class LogDispatcherTest {
     }
 
     @Test
-    void log_targetThatIsAway_isCountedAndDoesNotHoldUpTheCaller() {
+    void log_unreachableTarget_countsDropsAndDoesNotBlock() {
         LogTarget target = target(inet(1, true), Format.RAW, 1_024, 7, 0, null);
         int lines = 20_000;
         for (int i = 0; i < lines; i++) {

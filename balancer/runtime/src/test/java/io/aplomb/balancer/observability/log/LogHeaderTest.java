@@ -52,7 +52,7 @@ final class LogHeaderTest {
             value = {
                 "<157>1 2026-11-21T06:29:32.202116+00:00 myhost haproxy 7382 - [a@1 b=\"c\"] text"
             })
-    void append_structuredData_standsBeforeTheMessage(String expected) {
+    void append_structuredData_precedesTheMessage(String expected) {
         assertThat(line(Format.RFC5424, AT_US, ZoneOffset.UTC, "[a@1 b=\"c\"]"))
                 .isEqualTo(expected);
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 final class LogIntakeTest {
 
     @Test
-    void datagram_isSentOn_alsoAfterAReload() throws IOException, BindFailure {
+    void datagram_isForwarded_alsoAfterAReload() throws IOException, BindFailure {
         InetAddress here = InetAddress.getLoopbackAddress();
         try (DatagramSocket sender = new DatagramSocket(0, here);
                 DatagramSocket receiver = new DatagramSocket(0, here);

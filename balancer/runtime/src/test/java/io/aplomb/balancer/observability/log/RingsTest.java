@@ -62,12 +62,12 @@ final class RingsTest {
 
             append("one");
             try (Socket first = server.accept()) {
-                assertThat(first.getInputStream().readNBytes(5)).isEqualTo(octets("3 one"));
+                assertThat(first.getInputStream().readNBytes(5)).isEqualTo(bytes("3 one"));
             }
             append("two", "three");
             try (Socket second = server.accept()) {
                 assertThat(second.getInputStream().readNBytes(12))
-                        .isEqualTo(octets("3 two5 three"));
+                        .isEqualTo(bytes("3 two5 three"));
             }
         }
     }
@@ -92,7 +92,7 @@ final class RingsTest {
             try (Socket link = server.accept()) {
                 assertThat(link.getInetAddress().getHostAddress()).isEqualTo("127.0.0.5");
                 assertThat(link.getInputStream().readNBytes(19))
-                        .isEqualTo(octets("PROXY UNKNOWN\r\none\n"));
+                        .isEqualTo(bytes("PROXY UNKNOWN\r\none\n"));
             }
         }
     }
@@ -109,9 +109,9 @@ final class RingsTest {
     }
 
     @Test
-    void backingFile_holdsTheLastLines_andTheFormerOneIsKept(@TempDir Path folder)
+    void backingFile_holdsTheLastLines_andThePreviousFileIsKept(@TempDir Path directory)
             throws IOException {
-        Path file = Files.writeString(folder.resolve("ring"), "former");
+        Path file = Files.writeString(directory.resolve("ring"), "former");
         rings.use(
                 List.of(new LogRing("r", "", Format.RAW, 99, 10, 1, 1, List.of(), file.toString())),
                 _ -> null);
@@ -120,7 +120,7 @@ final class RingsTest {
         assertThat(Files.readString(file)).isEqualTo("c\n\0\nbbb\ncc");
         assertThat(Files.getPosixFilePermissions(file))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(folder.resolve("ring.bak")).hasContent("former");
+        assertThat(directory.resolve("ring.bak")).hasContent("former");
     }
 
     private static LogRing ring(int sizeBytes, List<LogRing.Receiver> receivers) {
@@ -129,7 +129,7 @@ final class RingsTest {
 
     private void append(String... lines) {
         for (String line : lines) {
-            Check.present(rings.buffer("r"), "ring").append(octets(line));
+            Check.present(rings.buffer("r"), "ring").append(bytes(line));
         }
     }
 
@@ -137,7 +137,7 @@ final class RingsTest {
         return Check.present(rings.reader("r", false), "ring").read(0);
     }
 
-    private static byte[] octets(String text) {
+    private static byte[] bytes(String text) {
         return text.getBytes(US_ASCII);
     }
 }

@@ -30,7 +30,7 @@ class PrometheusTextTest {
     }
 
     @Test
-    void metrics_scopeGiven_areOfThatAlone() {
+    void metrics_withScope_containOnlyThatScope() {
         assertThat(metrics("scope=server&no-maint").lines().filter(line -> !line.startsWith("#")))
                 .isNotEmpty()
                 .allMatch(line -> line.startsWith("haproxy_server_"))
@@ -38,23 +38,23 @@ class PrometheusTextTest {
     }
 
     @Test
-    void metrics_emptyScope_forgetsThoseBefore() {
+    void metrics_emptyScope_clearsEarlierScopes() {
         assertThat(metrics("scope=server&scope=")).isEmpty();
     }
 
     @Test
     void metrics_unknownScope_isABadRequest() {
-        assertThat(service.answer(sample.running(), List.of(), "GET", "scope=foo").status())
+        assertThat(service.respond(sample.running(), List.of(), "GET", "scope=foo").status())
                 .isEqualTo(400);
     }
 
     @Test
     void metrics_scopeWithoutValue_isABadRequest() {
-        assertThat(service.answer(sample.running(), List.of(), "GET", "scope").status())
+        assertThat(service.respond(sample.running(), List.of(), "GET", "scope").status())
                 .isEqualTo(400);
     }
 
     private String metrics(String query) {
-        return new String(service.answer(sample.running(), List.of(), "GET", query).body(), UTF_8);
+        return new String(service.respond(sample.running(), List.of(), "GET", query).body(), UTF_8);
     }
 }

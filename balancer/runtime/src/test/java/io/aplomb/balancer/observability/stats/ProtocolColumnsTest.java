@@ -25,7 +25,7 @@ class ProtocolColumnsTest {
                         RunningProxy.start(config.formatted(second.port("f"), "proto h2"));
                 Wire client = first.connect("f").send(REQUEST)) {
             Wire server = origin.accept().expect(REQUEST).send(RESPONSE);
-            int answerBytes = client.readHead().length();
+            int responseBytes = client.readHead().length();
             client.send(REQUEST);
             server.expect(REQUEST);
 
@@ -34,7 +34,7 @@ class ProtocolColumnsTest {
             String http2 =
                     "h2_headers_rcvd=%d h2_settings_rcvd=2 h2_open_connections=1 h2_backend_open_streams=1 h2_total_connections=1 h2_backend_total_streams=2";
             assertThat(shown(row -> ProtocolColumns.frontend(first.frontend("f"), row)))
-                    .isEqualTo(http1, 2 * REQUEST.length(), answerBytes);
+                    .isEqualTo(http1, 2 * REQUEST.length(), responseBytes);
             assertThat(shown(row -> ProtocolColumns.backend(first.backend("f"), row)))
                     .isEqualTo(http2, 1);
             assertThat(shown(row -> ProtocolColumns.frontend(second.frontend("f"), row)))

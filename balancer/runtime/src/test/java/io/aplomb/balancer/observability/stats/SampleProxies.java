@@ -40,7 +40,7 @@ public final class SampleProxies implements ServerControl {
                 stats show-node <n1>
             """;
 
-    private static final Clock STILL =
+    private static final Clock FIXED_CLOCK =
             new Clock() {
                 @Override
                 public long monotonicNs() {
@@ -61,7 +61,7 @@ public final class SampleProxies implements ServerControl {
     }
 
     SampleProxies(String config) {
-        running = new RunningProxies(RunningProxy.load(config), 1_000, STILL, 1);
+        running = new RunningProxies(RunningProxy.load(config), 1_000, FIXED_CLOCK, 1);
     }
 
     public RunningProxies running() {
@@ -70,7 +70,7 @@ public final class SampleProxies implements ServerControl {
 
     public SnapshotReader reader() {
         return new SnapshotReader(
-                STILL,
+                FIXED_CLOCK,
                 () ->
                         Map.of(
                                 InfoField.NAME,
@@ -102,6 +102,6 @@ public final class SampleProxies implements ServerControl {
 
     @Override
     public long nowMs() {
-        return STILL.monotonicNs() / 1_000_000;
+        return FIXED_CLOCK.monotonicNs() / 1_000_000;
     }
 }

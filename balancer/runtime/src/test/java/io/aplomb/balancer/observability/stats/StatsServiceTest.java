@@ -44,16 +44,16 @@ class StatsServiceTest {
     }
 
     @Test
-    void page_showModules_hasTheirFiguresAsTips() {
+    void page_showModules_hasModuleStatisticsAsTooltips() {
         assertThat(body(get("/stats")))
                 .contains("Extra modules", "ssl_sess: 0", "h1_total_streams: ");
     }
 
     @Test
-    void page_refresh_isSaidUnlessDeclined() {
-        assertThat(get("/stats").fields()).contains(new StatsAnswer.Field("refresh", "10"));
+    void page_refresh_isSentUnlessDisabled() {
+        assertThat(get("/stats").fields()).contains(new StatsResponse.Field("refresh", "10"));
         assertThat(get("/stats;norefresh").fields())
-                .doesNotContain(new StatsAnswer.Field("refresh", "10"));
+                .doesNotContain(new StatsResponse.Field("refresh", "10"));
     }
 
     @Test
@@ -74,22 +74,22 @@ class StatsServiceTest {
     @Test
     void page_everyForm_hasItsType() {
         assertThat(get("/stats;csv").fields())
-                .contains(new StatsAnswer.Field("content-type", "text/plain"));
+                .contains(new StatsResponse.Field("content-type", "text/plain"));
         assertThat(get("/stats;json").fields())
-                .contains(new StatsAnswer.Field("content-type", "application/json"));
+                .contains(new StatsResponse.Field("content-type", "application/json"));
         assertThat(body(get("/stats;csv"))).startsWith("# pxname,svname,");
     }
 
     @Test
-    void page_resultOfAnAction_isTold() {
+    void page_resultOfAnAction_isShown() {
         assertThat(body(get("/stats;st=PART"))).contains("Action partially processed.");
     }
 
     @Test
     void post_drain_drainsAndRedirects() {
-        StatsAnswer answer = post("s=s1&action=drain&b=%232");
-        assertThat(answer.status()).isEqualTo(303);
-        assertThat(answer.fields()).contains(new StatsAnswer.Field("location", "/stats;st=DONE"));
+        StatsResponse response = post("s=s1&action=drain&b=%232");
+        assertThat(response.status()).isEqualTo(303);
+        assertThat(response.fields()).contains(new StatsResponse.Field("location", "/stats;st=DONE"));
         assertThat(status("s1")).isEqualTo("DRAIN 1/3");
     }
 
@@ -109,9 +109,9 @@ class StatsServiceTest {
     }
 
     @Test
-    void post_bodyNotWhole_isTooMuch() {
-        StatsAnswer answer = answer(new StatsService.Request("POST", "/stats", null));
-        assertThat(location(answer)).isEqualTo("/stats;st=EXCD");
+    void post_incompleteBody_isReportedAsTooLong() {
+        StatsResponse response = respond(new StatsService.Request("POST", "/stats", null));
+        assertThat(location(response)).isEqualTo("/stats;st=EXCD");
     }
 
     @ParameterizedTest
@@ -132,7 +132,7 @@ class StatsServiceTest {
         "s=s1&action=stop&b=app, DONE",
         "s=s1&action=dagent&b=app, NONE"
     })
-    void post_answer_isHaproxys(String form, String result) {
+    void post_response_matchesHaproxy(String form, String result) {
         assertThat(location(post(form))).isEqualTo("/stats;st=" + result);
     }
 
@@ -142,26 +142,26 @@ class StatsServiceTest {
         assertThat(sample.killed()).isEqualTo(List.of("s2"));
     }
 
-    private StatsAnswer get(String target) {
-        return answer(new StatsService.Request("GET", target, null));
+    private StatsResponse get(String target) {
+        return respond(new StatsService.Request("GET", target, null));
     }
 
-    private StatsAnswer post(String body) {
-        return answer(new StatsService.Request("POST", "/stats", body.getBytes(UTF_8)));
+    private StatsResponse post(String body) {
+        return respond(new StatsService.Request("POST", "/stats", body.getBytes(UTF_8)));
     }
 
-    private StatsAnswer answer(StatsService.Request request) {
-        return service.answer(sample.running(), proxy, request, noClient());
+    private StatsResponse respond(StatsService.Request request) {
+        return service.respond(sample.running(), proxy, request, noClient());
     }
 
-    private static String body(StatsAnswer answer) {
-        return new String(answer.body(), UTF_8);
+    private static String body(StatsResponse response) {
+        return new String(response.body(), UTF_8);
     }
 
-    private static String location(StatsAnswer answer) {
-        return answer.fields().stream()
+    private static String location(StatsResponse response) {
+        return response.fields().stream()
                 .filter(field -> field.name().equals("location"))
-                .map(StatsAnswer.Field::value)
+                .map(StatsResponse.Field::value)
                 .findFirst()
                 .orElseThrow();
     }
@@ -174,7 +174,7 @@ class StatsServiceTest {
 
     /** Returns a context that fails on any use, since {@code if TRUE} reads nothing from the client. */
     private static SampleContext noClient() {
-        InvocationHandler unasked =
+        InvocationHandler unused =
                 (_, method, _) -> {
                     throw new AssertionError(method + " was not to be asked");
                 };
@@ -182,6 +182,6 @@ class StatsServiceTest {
                 java.lang.reflect.Proxy.newProxyInstance(
                         SampleContext.class.getClassLoader(),
                         new Class<?>[] {SampleContext.class},
-                        unasked);
+                        unused);
     }
 }

@@ -82,7 +82,7 @@ class StatsTextTest {
     }
 
     @Test
-    void csv_oneServerWanted_isAlone() {
+    void csv_filteredToOneServer_hasOnlyThatRow() {
         StatsFilter filter = new StatsFilter(2, 4, 1, false, false);
         assertThat(StatsText.csv(snapshot, filter).lines().skip(1).filter(line -> !line.isEmpty()))
                 .singleElement()
@@ -91,7 +91,7 @@ class StatsTextTest {
     }
 
     @Test
-    void typed_value_hasPlaceTagsAndType() {
+    void typed_value_hasPositionTagsAndType() {
         assertThat(StatsText.typed(snapshot, StatsFilter.ALL, true).lines())
                 .allMatch(line -> line.matches(".*:\"[^\"]+\""))
                 .anyMatch(line -> line.matches(".*scur.1:MGP:u32:\\d+:\"Sessions open now\""));
@@ -114,10 +114,10 @@ class StatsTextTest {
                 .endsWith("]]\n");
     }
 
-    private String line(String beginning) {
+    private String line(String prefix) {
         return StatsText.csv(snapshot, StatsFilter.ALL)
                 .lines()
-                .filter(line -> line.startsWith(beginning))
+                .filter(line -> line.startsWith(prefix))
                 .findFirst()
                 .orElseThrow();
     }

@@ -15,27 +15,27 @@ public final class EchoApplication {
     /** Serves one connection until it closes. */
     public static void serve(Wire wire) {
         Map<Integer, List<String>> bodies = new HashMap<>();
-        for (String header = wire.read(Records.HEADER_BYTES);
-                header.length() == Records.HEADER_BYTES;
-                header = wire.read(Records.HEADER_BYTES)) {
+        for (String header = wire.read(FastCgiRecords.HEADER_BYTES);
+                header.length() == FastCgiRecords.HEADER_BYTES;
+                header = wire.read(FastCgiRecords.HEADER_BYTES)) {
             int type = header.charAt(1);
             int id = header.charAt(2) << 8 | header.charAt(3);
             String content = wire.read(header.charAt(4) << 8 | header.charAt(5));
-            if (type == Records.BEGIN_REQUEST) {
+            if (type == FastCgiRecords.BEGIN_REQUEST) {
                 bodies.put(id, new ArrayList<>(List.of("content-type: text/plain\r\n\r\n")));
-            } else if (type == Records.STDIN && !content.isEmpty()) {
+            } else if (type == FastCgiRecords.STDIN && !content.isEmpty()) {
                 bodies.computeIfAbsent(id, _ -> new ArrayList<>()).add(content);
-            } else if ((type == Records.STDIN || type == Records.ABORT_REQUEST)
+            } else if ((type == FastCgiRecords.STDIN || type == FastCgiRecords.ABORT_REQUEST)
                     && bodies.containsKey(id)) {
-                bodies.remove(id).forEach(part -> send(wire, Records.STDOUT, id, part));
-                send(wire, Records.END_REQUEST, id, "\0".repeat(8));
+                bodies.remove(id).forEach(part -> send(wire, FastCgiRecords.STDOUT, id, part));
+                send(wire, FastCgiRecords.END_REQUEST, id, "\0".repeat(8));
             }
         }
     }
 
     private static void send(Wire wire, int type, int id, String content) {
-        ByteBuf header = Unpooled.wrappedBuffer(new byte[Records.HEADER_BYTES]).clear();
-        Records.header(header, type, id, content.length());
+        ByteBuf header = Unpooled.wrappedBuffer(new byte[FastCgiRecords.HEADER_BYTES]).clear();
+        FastCgiRecords.header(header, type, id, content.length());
         wire.send(header.array()).send(content);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FastCgiServerTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
-    private static final String OVER = "\0\0\0\0\0\0\0\0";
+    private static final String COMPLETE = "\0\0\0\0\0\0\0\0";
     private static final String OVERLOADED = "\0\0\0\0\2\0\0\0";
 
     private static RunningProxy before(ScriptedServer application, String... options) {
@@ -53,11 +53,11 @@ class FastCgiServerTest {
 
     /** Reads records up to the empty one that ends the body. */
     private static String readRequest(Wire application, int id) {
-        return application.readUntil(record(Records.STDIN, id, ""));
+        return application.readUntil(record(FastCgiRecords.STDIN, id, ""));
     }
 
-    private static void answer(Wire application, int id, String text) {
-        application.send(record(Records.STDOUT, id, text) + record(Records.END_REQUEST, id, OVER));
+    private static void respond(Wire application, int id, String text) {
+        application.send(record(FastCgiRecords.STDOUT, id, text) + record(FastCgiRecords.END_REQUEST, id, COMPLETE));
     }
 
     @Test
@@ -71,7 +71,7 @@ class FastCgiServerTest {
                     .contains("\13\5SCRIPT_NAME/main", "\17\11SCRIPT_FILENAME/srv/main")
                     .contains("\14\3QUERY_STRINGa=b", "\3\2WHOme", "\12\2HTTP_X_WHOme")
                     .doesNotContain("AUTHORIZATION");
-            answer(application, 1, "\r\nfirst");
+            respond(application, 1, "\r\nfirst");
             assertThat(client.readMessage()).contains("x-root: /srv/main\r\n").endsWith("first");
 
             client.send(
@@ -79,8 +79,8 @@ class FastCgiServerTest {
                             + "Content-Length: 4\r\n\r\nbody");
             assertThat(readRequest(application, 2))
                     .contains("\22\1HTTP_AUTHORIZATIONx", "\16\1CONTENT_LENGTH4")
-                    .contains(record(Records.STDIN, 2, "body"));
-            answer(application, 2, "\r\nsecond");
+                    .contains(record(FastCgiRecords.STDIN, 2, "body"));
+            respond(application, 2, "\r\nsecond");
             assertThat(client.readMessage()).endsWith("second");
         }
     }
@@ -93,7 +93,7 @@ class FastCgiServerTest {
             client.send(GET);
             Wire application = listening.accept();
             readRequest(application, 1);
-            answer(application, 1, "A: b\r\n\r\nhi");
+            respond(application, 1, "A: b\r\n\r\nhi");
             assertThat(client.readMessage())
                     .contains("x-seen: a,x-root\r\ndate: ")
                     .endsWith(" GMT\r\ncontent-length: 2\r\n\r\nhi");
@@ -120,8 +120,8 @@ class FastCgiServerTest {
             Wire application = listening.accept();
             readRequest(application, 1);
             application.send(
-                    record(Records.STDERR, 1, "too much\nto do")
-                            + record(Records.END_REQUEST, 1, OVERLOADED));
+                    record(FastCgiRecords.STDERR, 1, "too much\nto do")
+                            + record(FastCgiRecords.END_REQUEST, 1, OVERLOADED));
             assertThat(client.readHead()).startsWith("HTTP/1.1 502 ");
             assertThat(proxy.nextLog()).isEqualTo("app: too much");
             assertThat(proxy.nextLog()).isEqualTo("app: to do");
@@ -129,7 +129,7 @@ class FastCgiServerTest {
     }
 
     @Test
-    void clientThatLeaves_isToldToTheApplication() {
+    void client_disconnecting_abortsTheApplicationsRequest() {
         try (ScriptedServer listening = ScriptedServer.listening();
                 RunningProxy proxy = before(listening);
                 Wire client = proxy.connect("f")) {
@@ -137,7 +137,7 @@ class FastCgiServerTest {
             Wire application = listening.accept();
             readRequest(application, 1);
             client.reset();
-            application.expect(record(Records.ABORT_REQUEST, 1, ""));
+            application.expect(record(FastCgiRecords.ABORT_REQUEST, 1, ""));
             application.expectEnd();
         }
     }
@@ -161,12 +161,12 @@ class FastCgiServerTest {
                 application
                         .expect(
                                 record(
-                                        Records.GET_VALUES,
+                                        FastCgiRecords.GET_VALUES,
                                         0,
                                         "\15\0FCGI_MAX_REQS\17\0FCGI_MPXS_CONNS"))
                         .send(
                                 record(
-                                        Records.GET_VALUES_RESULT,
+                                        FastCgiRecords.GET_VALUES_RESULT,
                                         0,
                                         "\15\1FCGI_MAX_REQS2\17\1FCGI_MPXS_CONNS1"));
             }
@@ -176,10 +176,10 @@ class FastCgiServerTest {
             third.send(GET);
             listening.accept();
 
-            application.send(record(Records.STDOUT, 1, "Content-Length: 3\r\n\r\no"));
-            answer(application, 2, "Content-Length: 3\r\n\r\ntwo");
+            application.send(record(FastCgiRecords.STDOUT, 1, "Content-Length: 3\r\n\r\no"));
+            respond(application, 2, "Content-Length: 3\r\n\r\ntwo");
             assertThat(second.readMessage()).endsWith("two");
-            answer(application, 1, "ne");
+            respond(application, 1, "ne");
             assertThat(first.readMessage()).endsWith("one");
 
             first.send(GET);
@@ -187,8 +187,8 @@ class FastCgiServerTest {
             second.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 0\r\n\r\n");
             readRequest(application, 4);
             first.reset();
-            application.expect(record(Records.ABORT_REQUEST, 3, ""));
-            application.send(record(Records.STDOUT, 4, "Content-Length: 9\r\n\r\ncut")).close();
+            application.expect(record(FastCgiRecords.ABORT_REQUEST, 3, ""));
+            application.send(record(FastCgiRecords.STDOUT, 4, "Content-Length: 9\r\n\r\ncut")).close();
             assertThat(second.readToEnd()).endsWith("cut");
         }
     }

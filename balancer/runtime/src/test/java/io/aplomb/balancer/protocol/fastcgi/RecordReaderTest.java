@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class RecordReaderTest {
 
     private static final int REQUEST = 7;
-    private static final int FORMER = 6;
+    private static final int PREVIOUS = 6;
 
     private static ByteBuf record(int type, int id, String content, int padding) {
         ByteBuf out = Unpooled.buffer();
@@ -26,38 +26,38 @@ class RecordReaderTest {
     /** Decodes the application's output, fed in pieces of the given size. */
     private static String read(ByteBuf all, int pieceBytes) {
         RecordReader reader = new RecordReader();
-        List<String> said = new ArrayList<>();
+        List<String> events = new ArrayList<>();
         StringBuilder output = new StringBuilder();
         while (all.isReadable()) {
             ByteBuf in = all.readSlice(Math.min(pieceBytes, all.readableBytes()));
-            Piece piece = reader.next(in, REQUEST);
+            FastCgiEvent piece = reader.next(in, REQUEST);
             while (piece != null) {
-                if (piece instanceof Piece.Output(ByteBuf data)) {
+                if (piece instanceof FastCgiEvent.Output(ByteBuf data)) {
                     output.append(data.toString(StandardCharsets.ISO_8859_1));
                 } else {
-                    said.add(piece.toString());
+                    events.add(piece.toString());
                 }
-                if (piece instanceof Piece.Malformed) {
-                    return output + " " + said;
+                if (piece instanceof FastCgiEvent.Malformed) {
+                    return output + " " + events;
                 }
                 piece = reader.next(in, REQUEST);
             }
         }
-        return output + " " + said;
+        return output + " " + events;
     }
 
     @Test
-    void records_comingInPiecesOfAnySize_sayTheSame() {
+    void records_inPiecesOfAnySize_decodeTheSame() {
         ByteBuf all =
                 Unpooled.wrappedBuffer(
-                        record(Records.STDOUT, FORMER, "late", 3),
-                        record(Records.END_REQUEST, FORMER, "\0\0\0\0\0\0\0\0", 0),
-                        record(Records.STDERR, REQUEST, "oh", 6),
-                        record(Records.STDOUT, REQUEST, "one ", 4),
+                        record(FastCgiRecords.STDOUT, PREVIOUS, "late", 3),
+                        record(FastCgiRecords.END_REQUEST, PREVIOUS, "\0\0\0\0\0\0\0\0", 0),
+                        record(FastCgiRecords.STDERR, REQUEST, "oh", 6),
+                        record(FastCgiRecords.STDOUT, REQUEST, "one ", 4),
                         record(10, 0, "FCGI", 1),
-                        record(Records.STDOUT, REQUEST, "two", 0),
-                        record(Records.STDOUT, REQUEST, "", 2),
-                        record(Records.END_REQUEST, REQUEST, "\0\0\0\0\0\0\0\0", 8));
+                        record(FastCgiRecords.STDOUT, REQUEST, "two", 0),
+                        record(FastCgiRecords.STDOUT, REQUEST, "", 2),
+                        record(FastCgiRecords.END_REQUEST, REQUEST, "\0\0\0\0\0\0\0\0", 8));
         for (int size = 1; size <= all.capacity(); size++) {
             assertThat(read(all.duplicate(), size))
                     .as("pieces of %d bytes", size)
@@ -66,30 +66,30 @@ class RecordReaderTest {
     }
 
     @Test
-    void end_withAStatusOfItsOwn_isARefusal() {
-        assertThat(read(record(Records.END_REQUEST, REQUEST, "\0\0\0\0\2\0\0\0", 0), 99))
+    void end_withNonZeroProtocolStatus_isARefusal() {
+        assertThat(read(record(FastCgiRecords.END_REQUEST, REQUEST, "\0\0\0\0\2\0\0\0", 0), 99))
                 .isEqualTo(" [End[accepted=false]]");
     }
 
     @Test
-    void octetsOfAnotherProtocol_areMalformed() {
+    void bytes_ofAnotherProtocol_areMalformed() {
         ByteBuf http = Unpooled.copiedBuffer("HTTP/1.1 200 OK\r\n", StandardCharsets.US_ASCII);
         assertThat(read(http, 5)).isEqualTo(" [Malformed[]]");
-        assertThat(read(record(Records.END_REQUEST, REQUEST, "short", 0), 99))
+        assertThat(read(record(FastCgiRecords.END_REQUEST, REQUEST, "short", 0), 99))
                 .isEqualTo(" [Malformed[]]");
     }
 
     /** For any input, reading terminates and buffers at most one record. */
     @Test
-    void octetsWithoutSense_areReadToTheirEnd() {
+    void bytes_random_areConsumedCompletely() {
         SplittableRandom random = new SplittableRandom(10);
         for (int round = 0; round < 2_000; round++) {
-            byte[] octets = new byte[random.nextInt(1, 400)];
-            random.nextBytes(octets);
-            for (int at = 0; at < octets.length; at += 16) {
-                octets[at] = 1;
+            byte[] bytes = new byte[random.nextInt(1, 400)];
+            random.nextBytes(bytes);
+            for (int at = 0; at < bytes.length; at += 16) {
+                bytes[at] = 1;
             }
-            ByteBuf in = Unpooled.wrappedBuffer(octets);
+            ByteBuf in = Unpooled.wrappedBuffer(bytes);
             assertThat(read(in, random.nextInt(1, 50))).isNotNull();
         }
     }

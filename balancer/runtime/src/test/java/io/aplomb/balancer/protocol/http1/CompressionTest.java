@@ -45,7 +45,7 @@ class CompressionTest {
     /** Sends two requests on one connection, so that the second response gets a reused compressor. */
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "deflate", "raw-deflate", "identity"})
-    void body_large_isWholeAgainAtTheClient(String algorithm) throws IOException {
+    void body_large_decompressesCompletely(String algorithm) throws IOException {
         String text = text();
         String response =
                 "HTTP/1.1 200 OK\r\ncontent-length: %d\r\n\r\n%s".formatted(text.length(), text);
@@ -94,7 +94,7 @@ class CompressionTest {
     }
 
     @Test
-    void body_cutByTheServer_hasNoEndAtTheClient() {
+    void body_truncatedByTheServer_isTruncatedAtTheClient() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin, "gzip"));
                 Wire client = proxy.connect("f")) {
@@ -199,13 +199,13 @@ class CompressionTest {
     }
 
     private static String decoded(String algorithm, byte[] body) throws IOException {
-        InputStream octets = new ByteArrayInputStream(body);
+        InputStream bytes = new ByteArrayInputStream(body);
         try (InputStream plain =
                 switch (algorithm) {
-                    case "gzip" -> new GZIPInputStream(octets);
-                    case "deflate" -> new InflaterInputStream(octets);
-                    case "raw-deflate" -> new InflaterInputStream(octets, new Inflater(true));
-                    default -> octets;
+                    case "gzip" -> new GZIPInputStream(bytes);
+                    case "deflate" -> new InflaterInputStream(bytes);
+                    case "raw-deflate" -> new InflaterInputStream(bytes, new Inflater(true));
+                    default -> bytes;
                 }) {
             return new String(plain.readAllBytes(), StandardCharsets.ISO_8859_1);
         }

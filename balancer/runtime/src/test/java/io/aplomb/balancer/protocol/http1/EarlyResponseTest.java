@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.protocol.http2.Frames;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AutoClose;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a server that responds before reading the body, while the client has sent everything and disconnects. */
 class EarlyResponseTest {
-    private static final String ANSWER = "HTTP/1.1 204 No Content\r\n\r\n";
+    private static final String RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n";
     private static final String PIECE = "x".repeat(10_000);
 
     /** Larger than the server's socket buffer, smaller than the proxy's buffer. */
@@ -40,15 +40,15 @@ class EarlyResponseTest {
 
     @Test
     void upload_ofAClientThatHasClosed_arrivesWhole() throws Exception {
-        Wire server = answerEarly();
+        Wire server = respondEarly();
         client.send(PIECE.repeat(PIECES)).close();
-        Patience.pause(100); // the server is slow
+        Polling.pause(100); // the server is slow
         expectBody(server, BODY_BYTES);
     }
 
     @Test
-    void upload_thatItsClientGivesUp_ends() throws Exception {
-        Wire server = answerEarly();
+    void upload_abortedByItsClient_ends() throws Exception {
+        Wire server = respondEarly();
         client.close();
         expectBody(server, 0);
     }
@@ -58,7 +58,7 @@ class EarlyResponseTest {
         String fields =
                 Frames.request("PUT", "/") + Frames.field("content-length", "" + BODY_BYTES);
         client.send(Frames.PREFACE + Frames.frame(Frames.HEADERS, Frames.END_HEADERS, 1, fields));
-        Wire server = answer();
+        Wire server = respond();
         Frames.await(client, Frames.HEADERS);
         client.send(Frames.frame(Frames.DATA, 0, 1, PIECE).repeat(PIECES - 1))
                 .send(Frames.frame(Frames.DATA, Frames.END_STREAM, 1, PIECE))
@@ -67,23 +67,23 @@ class EarlyResponseTest {
         expectBody(server, BODY_BYTES);
     }
 
-    private Wire answerEarly() {
+    private Wire respondEarly() {
         client.send("PUT / HTTP/1.1\r\nHost: h\r\nContent-Length: " + BODY_BYTES + "\r\n\r\n");
-        Wire server = answer();
-        client.expect(ANSWER);
+        Wire server = respond();
+        client.expect(RESPONSE);
         return server;
     }
 
-    private Wire answer() {
+    private Wire respond() {
         Wire server = origin.accept();
         server.readHead();
-        return server.send(ANSWER);
+        return server.send(RESPONSE);
     }
 
     private void expectBody(Wire server, int bytes) throws Exception {
         assertThat(server.readToEnd().length()).isEqualTo(bytes);
         assertThat(proxy.nextLog()).startsWith(bytes == BODY_BYTES ? "204 --" : "204 CD");
-        Patience.await(
+        Polling.await(
                 "the client's place is free",
                 () -> proxy.frontend("f").openConnections().current() == 0,
                 () -> "it is taken");

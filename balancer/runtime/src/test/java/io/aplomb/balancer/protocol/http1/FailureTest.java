@@ -111,7 +111,7 @@ class FailureTest {
     }
 
     @Test
-    void server_closingInsideTheBody_cutsTheClient() {
+    void server_closingInsideTheBody_truncatesTheResponse() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port());
                 Wire client = proxy.connect("f")) {
@@ -125,7 +125,7 @@ class FailureTest {
     }
 
     @Test
-    void response_thatIsNoHttp_gives502() {
+    void response_notHttp_gives502() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port());
                 Wire client = proxy.connect("f")) {
@@ -151,7 +151,7 @@ class FailureTest {
     }
 
     @Test
-    void server_stallingInsideTheBody_cutsTheClient() {
+    void server_stallingInsideTheBody_truncatesTheResponse() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port());
                 Wire client = proxy.connect("f")) {
@@ -175,7 +175,7 @@ class FailureTest {
     }
 
     @Test
-    void request_thatIsNoHttp_gives400() {
+    void request_notHttp_gives400() {
         try (RunningProxy proxy = proxy(Ports.free());
                 Wire client = proxy.connect("f")) {
             client.send("GET / HTTP/1.1\r\nHost : h\r\n\r\n");
@@ -194,7 +194,7 @@ class FailureTest {
     }
 
     @Test
-    void client_resetting_whileTheServerThinks_closesTheServer() {
+    void client_resettingBeforeTheResponse_closesTheServerConnection() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "timeout server 10s");
                 Wire client = proxy.connect("f")) {
@@ -228,9 +228,9 @@ class FailureTest {
         }
     }
 
-    private static void awaitQueued(RunningProxy proxy, int wanted) {
+    private static void awaitQueued(RunningProxy proxy, int expected) {
         long until = System.nanoTime() + 10_000_000_000L;
-        while (proxy.backend("b").totalQueued() != wanted) {
+        while (proxy.backend("b").totalQueued() != expected) {
             if (System.nanoTime() > until) {
                 throw new AssertionError("never queued");
             }

@@ -96,7 +96,7 @@ class ForwardingTest {
 
     /** More than one buffer arrives before the server connects, but less than the server accepts at once. */
     @Test
-    void body_pausedBeforeTheServerWasThere_isReadOn() {
+    void body_pausedBeforeTheServerConnected_isResumed() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
                 Wire client = proxy.connect("f")) {
@@ -208,7 +208,7 @@ class ForwardingTest {
     }
 
     @Test
-    void upgrade_accepted_becomesATunnelThatClosesHalfByHalf() {
+    void upgrade_accepted_becomesATunnelWithHalfClose() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
                 Wire client = proxy.connect("f")) {
@@ -244,7 +244,7 @@ class ForwardingTest {
     }
 
     @Test
-    void connect_refused_hasItsBodyReadByNobody() {
+    void connect_refused_doesNotParseItsBody() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
                 Wire client = proxy.connect("f")) {
@@ -272,7 +272,7 @@ class ForwardingTest {
     }
 
     @Test
-    void mode_close_saysSoOnBothSides() {
+    void mode_close_sendsConnectionCloseOnBothSides() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy =
                         RunningProxy.start(

@@ -53,8 +53,8 @@ class HoldTest {
                         server, health -> health.administer(AdminMode.FORCED_MAINT, set, nowMs));
     }
 
-    private static void awaitHeld(RunningProxy proxy, int wanted) {
-        await(() -> proxy.backend("b").held().requests() == wanted);
+    private static void awaitHeld(RunningProxy proxy, int expected) {
+        await(() -> proxy.backend("b").held().requests() == expected);
     }
 
     private static void await(BooleanSupplier condition) {
@@ -105,7 +105,7 @@ class HoldTest {
     }
 
     @Test
-    void moreThanMayWait_get503AtOnce() {
+    void requests_beyondTheHoldLimit_get503Immediately() {
         try (RunningProxy proxy =
                         proxy("option hold 1h max 1 bytes 1k", "server s 127.0.0.1:9 disabled");
                 Wire large = proxy.connect("f");
@@ -123,7 +123,7 @@ class HoldTest {
     }
 
     @Test
-    void timeOver_gives503() {
+    void holdTime_expired_gives503() {
         try (RunningProxy proxy = proxy("option hold 100ms", "server s 127.0.0.1:9 disabled");
                 Wire client = proxy.connect("f")) {
             client.send(GET);
@@ -176,7 +176,7 @@ class HoldTest {
     }
 
     @Test
-    void serverDyingBeforeItsAnswer_isReplacedByAnother_ifAskingTwiceIsSafe() {
+    void serverFailingBeforeItsResponse_isReplaced_ifTheRequestIsRepeatable() {
         try (ScriptedServer dying = ScriptedServer.listening();
                 ScriptedServer other = ScriptedServer.answering(OK);
                 RunningProxy proxy =

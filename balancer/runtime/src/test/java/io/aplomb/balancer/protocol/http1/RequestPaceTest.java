@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 class RequestPaceTest {
 
     @Test
-    void pause_holdsTheRequestAndThenGoesOnBehindTheRule() {
+    void pause_delaysTheRequestAndResumesAfterTheRule() {
         String config =
                 """
                 frontend f

@@ -43,14 +43,14 @@ class RestartTest {
     private Wire idleConnection(Wire client) {
         client.send(POST);
         Wire served = origin.accept();
-        answer(served, client);
+        respond(served, client);
         for (int i = 0; i < EARLIER_REQUESTS; i++) {
-            answer(served, client.send(POST));
+            respond(served, client.send(POST));
         }
         return served;
     }
 
-    private static void answer(Wire served, Wire client) {
+    private static void respond(Wire served, Wire client) {
         assertThat(served.readMessage()).endsWith("body");
         served.send(OK);
         assertThat(client.readMessage()).endsWith("ok");
@@ -79,7 +79,7 @@ class RestartTest {
                             closing.close();
                         });
                 served = origin.accept();
-                answer(served, client);
+                respond(served, client);
             }
         }
     }
@@ -103,7 +103,7 @@ class RestartTest {
 
     /** A stopping server resets idle connections with unread data, and connections waiting to be accepted. */
     @Test
-    void post_resetWithRetryOn_isSentAgainAsOftenAsRetriesSays() {
+    void post_resetWithRetryOn_isResentUpToRetries() {
         try (RunningProxy proxy = proxy("retry-on conn-failure empty-response");
                 Wire client = proxy.connect("l")) {
             Wire served = idleConnection(client);
@@ -112,7 +112,7 @@ class RestartTest {
                 served.expect("P").reset();
                 served = origin.accept();
             }
-            answer(served, client);
+            respond(served, client);
         }
     }
 }

@@ -37,7 +37,7 @@ class UnexpectedResponseTest {
     }
 
     /** Sends a request and returns the server's end, after it has read the head. */
-    private Wire ask(String fields) {
+    private Wire sendRequest(String fields) {
         client.send("GET / HTTP/1.1\r\nhost: h\r\n" + fields + "\r\n\r\n");
         Wire server = origin.accept();
         server.readHead();
@@ -47,7 +47,7 @@ class UnexpectedResponseTest {
     @ParameterizedTest
     @ValueSource(strings = {"identity", "gzip"})
     void secondResponse_whileTheBodyStillComes_endsBothConnections(String coding) {
-        Wire server = ask("content-length: 9\r\naccept-encoding: " + coding).send(OK);
+        Wire server = sendRequest("content-length: 9\r\naccept-encoding: " + coding).send(OK);
         client.readMessage();
         server.send(OK).expectEnd();
         assertThat(client.readToEnd()).isEmpty();
@@ -56,7 +56,7 @@ class UnexpectedResponseTest {
     /** The server may have parsed the body as the start of another request. */
     @Test
     void connection_answeredBeforeItsBody_servesNoOtherClient() {
-        Wire server = ask("content-length: 9").send(OK);
+        Wire server = sendRequest("content-length: 9").send(OK);
         client.readMessage();
         client.send("GET /x?y=");
         server.expect("GET /x?y=");
@@ -70,14 +70,14 @@ class UnexpectedResponseTest {
     void interimResponses_thatTheClientDoesNotRead_doNotPileUp() {
         String hints = "HTTP/1.1 103 Early Hints\r\nlink: " + "a".repeat(8_000) + "\r\n\r\n";
         String flood = hints.repeat(2_000);
-        ask("connection: close").send(flood).send(OK);
+        sendRequest("connection: close").send(flood).send(OK);
         assertThat(proxy.nextLog()).startsWith("200 ");
         assertThat(client.readToEnd().length()).isLessThan(flood.length());
     }
 
     @Test
     void switchToH2c_howeverItWasAskedFor_isRefused() {
-        ask("connection: upgrade\r\nupgrade: h2c\1")
+        sendRequest("connection: upgrade\r\nupgrade: h2c\1")
                 .send(
                         "HTTP/1.1 101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: h2c\r\n\r\n");
         assertThat(client.readHead()).startsWith("HTTP/1.1 502 ");

@@ -43,7 +43,7 @@ class FieldEncoderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 126, 127, 128, 254, 255, 16_510, 16_511})
-    void value_atTheBordersOfALength_comesBack(int length) throws Exception {
+    void value_atLengthBoundaries_roundTrips(int length) throws Exception {
         String value = "\u00c4".repeat(length);
         assertThat(roundTrip("X-Own", value).get("x-own")).hasToString(value);
     }

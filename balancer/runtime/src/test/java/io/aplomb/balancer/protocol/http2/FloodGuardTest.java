@@ -20,7 +20,7 @@ class FloodGuardTest {
     }
 
     @Test
-    void resetsAndPings_amongUsefulTraffic_areNone() {
+    void resetsAndPings_amongUsefulTraffic_areNotAFlood() {
         for (int i = 0; i < 10 * FloodGuard.FRAME_BURST; i++) {
             guard.progress();
             guard.frame(0);

@@ -91,18 +91,18 @@ class FloodTest {
                 """;
         try (RunningProxy proxy = RunningProxy.start(config);
                 Wire attacker = proxy.connect("f").send(Frames.PREFACE + opening);
-                Wire honest = proxy.connect("f")) {
-            assertThatThrownBy(() -> pour(attacker, ofStream))
+                Wire legitimate = proxy.connect("f")) {
+            assertThatThrownBy(() -> writeRepeatedly(attacker, ofStream))
                     .isInstanceOf(UncheckedIOException.class);
             assertThat(
                             Frames.await(
-                                    honest.send(Frames.PREFACE + Frames.get(1, "/own")),
+                                    legitimate.send(Frames.PREFACE + Frames.get(1, "/own")),
                                     Frames.DATA))
                     .isEqualTo("own");
         }
     }
 
-    private static void pour(Wire attacker, IntFunction<String> ofStream) {
+    private static void writeRepeatedly(Wire attacker, IntFunction<String> ofStream) {
         StringBuilder batch = new StringBuilder();
         int sentBytes = 0;
         for (int id = 3; sentBytes < MAX_BYTES; id += 2) {

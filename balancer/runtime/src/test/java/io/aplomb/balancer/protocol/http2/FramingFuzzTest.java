@@ -10,8 +10,8 @@ import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.Gauge;
-import io.aplomb.balancer.transport.Faults;
-import io.aplomb.testkit.Patience;
+import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
@@ -34,8 +34,8 @@ class FramingFuzzTest {
 
     private static ScriptedServer origin;
     private static RunningProxy proxy;
-    private static Wire honest;
-    private static int honestStream = 1;
+    private static Wire legitimate;
+    private static int legitimateStream = 1;
 
     @BeforeAll
     static void start() {
@@ -54,12 +54,12 @@ class FramingFuzzTest {
                             server s 127.0.0.1:%d maxconn 2
                         """
                                 .formatted(MAX_STREAMS, origin.port()));
-        honest = proxy.connect("f").send(Frames.PREFACE);
+        legitimate = proxy.connect("f").send(Frames.PREFACE);
     }
 
     @AfterAll
     static void stop() {
-        honest.close();
+        legitimate.close();
         proxy.close();
         origin.close();
     }
@@ -83,14 +83,14 @@ class FramingFuzzTest {
     }
 
     private static void check(byte[] input) throws Exception {
-        long bugs = Faults.bugs();
+        long bugs = PipelineErrors.bugs();
         attack(script(new String(input, ISO_8859_1)));
-        honest.send(Frames.get(honestStream, "/own") + Frames.windowUpdate(0, 3));
-        honestStream += 2;
-        assertThat(Frames.await(honest, Frames.DATA)).isEqualTo("own");
+        legitimate.send(Frames.get(legitimateStream, "/own") + Frames.windowUpdate(0, 3));
+        legitimateStream += 2;
+        assertThat(Frames.await(legitimate, Frames.DATA)).isEqualTo("own");
         Counters counters = proxy.frontend("f").counters();
         Gauge requests = proxy.backend("f").sessions();
-        Patience.await(
+        Polling.await(
                 "all is given back",
                 0,
                 () ->
@@ -100,7 +100,7 @@ class FramingFuzzTest {
                                 && proxy.frontend("f").openConnections().current() == 1,
                 () -> requests.current() + " requests are left");
         assertThat(requests.maximum()).isLessThanOrEqualTo(MAX_STREAMS);
-        assertThat(Faults.bugs()).isEqualTo(bugs);
+        assertThat(PipelineErrors.bugs()).isEqualTo(bugs);
     }
 
     /** Sends the frames. The proxy must process them all or close the connection. */

@@ -9,8 +9,8 @@ import io.aplomb.balancer.engine.FuzzInputs;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
-import io.aplomb.balancer.transport.Faults;
-import io.aplomb.testkit.Patience;
+import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
@@ -85,12 +85,12 @@ class HostileServerFuzzTest {
     }
 
     private static void check(byte[] input) throws Exception {
-        long bugs = Faults.bugs();
+        long bugs = PipelineErrors.bugs();
         frames = FramingFuzzTest.script(new String(input, ISO_8859_1));
-        askByHttp1();
-        askByHttp2();
+        requestByHttp1();
+        requestByHttp2();
         BackendRuntime backend = proxy.backend("f");
-        Patience.await(
+        Polling.await(
                 "all is given back",
                 0,
                 () ->
@@ -98,11 +98,11 @@ class HostileServerFuzzTest {
                                 && backend.counters().sum(Counter.H2_CONNECTIONS)
                                         == backend.counters().sum(Counter.H2_ENDED_CONNECTIONS),
                 () -> "requests or server connections are left");
-        assertThat(Faults.bugs()).isEqualTo(bugs);
+        assertThat(PipelineErrors.bugs()).isEqualTo(bugs);
     }
 
     /** Exactly one final response must arrive, with no trailing data that could be mistaken for another. */
-    private static void askByHttp1() {
+    private static void requestByHttp1() {
         try (Wire client = proxy.connect("f")) {
             String all =
                     client.send("GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n")
@@ -120,7 +120,7 @@ class HostileServerFuzzTest {
     }
 
     /** A download, an unfinished upload and a tunnel must each end without relying on a timeout. */
-    private static void askByHttp2() {
+    private static void requestByHttp2() {
         String tunnel = Frames.request("CONNECT", "/") + Frames.field(":protocol", "websocket");
         try (Wire client = proxy.connect("f")) {
             client.send(

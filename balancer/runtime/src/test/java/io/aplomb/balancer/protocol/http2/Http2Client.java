@@ -39,12 +39,12 @@ import java.util.concurrent.TimeUnit;
 /** Test client that uses HTTP/2 with prior knowledge and reports received frames as text. */
 public final class Http2Client implements AutoCloseable {
 
-    private static final long PATIENCE_S = 60;
+    private static final long TIMEOUT_S = 60;
 
     private final MultiThreadIoEventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final Channel connection;
-    private final CompletableFuture<String> farewell = new CompletableFuture<>();
+    private final CompletableFuture<String> closeReason = new CompletableFuture<>();
 
     public Http2Client(int port) {
         connection =
@@ -67,32 +67,32 @@ public final class Http2Client implements AutoCloseable {
                                     .validateHeaders(false)
                                     .build(),
                             new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()),
-                            new Farewell());
+                            new CloseListener());
         }
     }
 
-    private final class Farewell extends ChannelInboundHandlerAdapter {
+    private final class CloseListener extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             if (message instanceof Http2GoAwayFrame frame) {
-                farewell.complete(Http2Error.valueOf(frame.errorCode()).name());
+                closeReason.complete(Http2Error.valueOf(frame.errorCode()).name());
             }
             ReferenceCountUtil.release(message);
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
-            farewell.complete("closed");
+            closeReason.complete("closed");
         }
     }
 
     boolean isOpen() {
-        return !farewell.isDone();
+        return !closeReason.isDone();
     }
 
     /** Waits for the peer to end the connection. Returns its GOAWAY error, or "closed" if it sent none. */
-    String awaitFarewell() throws Exception {
-        return farewell.get(PATIENCE_S, TimeUnit.SECONDS);
+    String awaitCloseReason() throws Exception {
+        return closeReason.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     /** Opens a stream with these headers. */
@@ -106,7 +106,7 @@ public final class Http2Client implements AutoCloseable {
                 .handler(exchange)
                 .open()
                 .awaitUninterruptibly()
-                .addListener(opened -> exchange.begin(opened, headers, last));
+                .addListener(opened -> exchange.onOpened(opened, headers, last));
         return exchange;
     }
 
@@ -129,7 +129,7 @@ public final class Http2Client implements AutoCloseable {
         /** Completes with the channel after all writes requested so far. */
         private CompletableFuture<Http2StreamChannel> stream = opened;
 
-        private void begin(Future<?> opening, Http2Headers headers, boolean last) {
+        private void onOpened(Future<?> opening, Http2Headers headers, boolean last) {
             if (opening.isSuccess() && opening.getNow() instanceof Http2StreamChannel channel) {
                 var _ = channel.writeAndFlush(new DefaultHttp2HeadersFrame(headers, last));
                 opened.complete(channel);
@@ -181,7 +181,7 @@ public final class Http2Client implements AutoCloseable {
         }
 
         public String next() throws InterruptedException {
-            String frame = frames.poll(PATIENCE_S, TimeUnit.SECONDS);
+            String frame = frames.poll(TIMEOUT_S, TimeUnit.SECONDS);
             if (frame == null) {
                 throw new AssertionError("no frame arrived");
             }

@@ -63,7 +63,7 @@ class MultiplexerTest {
     }
 
     @Test
-    void response_followsItsWindow_evenBelowZero_andHoldsUpNoOther() {
+    void response_followsItsWindow_evenBelowZero_andBlocksNoOther() {
         start("", "");
         client.send(window(2) + Frames.get(1, "/"));
         Wire server = origin.accept();

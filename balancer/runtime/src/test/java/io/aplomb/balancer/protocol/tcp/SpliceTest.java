@@ -6,7 +6,7 @@ import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.transport.Pipes;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.util.Arrays;
@@ -61,14 +61,14 @@ class SpliceTest {
     }
 
     private static void awaitUsed(RunningProxy proxy, int count) throws Exception {
-        Patience.await(
+        Polling.await(
                 count + " pipes in use",
                 () -> pipes(proxy).used() == count,
                 () -> "" + pipes(proxy).used());
     }
 
     /** Exchanges the first bytes of a response, which are copied because rules may inspect them. */
-    private Wire greeted(Wire client) {
+    private Wire exchangeFirstBytes(Wire client) {
         Wire server = origin.accept().send("hi");
         client.expect("hi");
         return server;
@@ -100,7 +100,7 @@ class SpliceTest {
             String global, String front, String back, int splicedBytes) {
         try (RunningProxy proxy = proxy(global, front, back);
                 Wire client = proxy.connect("f")) {
-            Wire server = greeted(client);
+            Wire server = exchangeFirstBytes(client);
             client.send("one").finishSending();
             assertThat(server.readToEnd()).isEqualTo("one");
             server.send("three").close();
@@ -117,10 +117,10 @@ class SpliceTest {
         "tune.pipesize 262144, option splice-auto, '', 2"
     })
     void bulk_bothWaysToLateReaders_arrivesInOrderAndIsCounted(
-            String global, String front, String back, int mostPipes) throws Exception {
+            String global, String front, String back, int maxPipes) throws Exception {
         try (RunningProxy proxy = proxy(global, front, back);
                 Wire client = proxy.connect("f")) {
-            Wire server = greeted(client);
+            Wire server = exchangeFirstBytes(client);
             Thread.startVirtualThread(() -> server.send(BULK).finishSending());
             Thread.startVirtualThread(() -> client.send(BULK).finishSending());
             assertThat(Arrays.mismatch(client.readBytes(BULK.length), BULK)).isEqualTo(-1);
@@ -134,7 +134,7 @@ class SpliceTest {
                     .isEqualTo(BULK.length + 2);
             awaitUsed(proxy, 0);
             assertThat(pipes(proxy).splicedBytes()).isPositive();
-            assertThat(pipes(proxy).idle()).isBetween(1L, (long) mostPipes);
+            assertThat(pipes(proxy).idle()).isBetween(1L, (long) maxPipes);
         }
     }
 
@@ -142,14 +142,14 @@ class SpliceTest {
     void client_leavesBytesInAPipe_theNextOneSeesNoneOfThem() throws Exception {
         try (RunningProxy proxy = proxy("", "option splice-response", "")) {
             Wire stalled = proxy.connect("f");
-            flood(greeted(stalled));
+            flood(exchangeFirstBytes(stalled));
             awaitUsed(proxy, 1);
             stalled.reset();
             assertThat(proxy.nextLog()).isEqualTo("-1 CD-- 0 b/s");
             awaitUsed(proxy, 0);
 
             try (Wire client = proxy.connect("f")) {
-                greeted(client).send("yours").close();
+                exchangeFirstBytes(client).send("yours").close();
                 assertThat(client.readToEnd()).isEqualTo("yours");
             }
         }
@@ -166,10 +166,10 @@ class SpliceTest {
     }
 
     @Test
-    void server_resets_isNoOrderlyEnd() {
+    void server_resets_isNotANormalEnd() {
         try (RunningProxy proxy = proxy("", "option splice-response", "");
                 Wire client = proxy.connect("f")) {
-            greeted(client).reset();
+            exchangeFirstBytes(client).reset();
             assertThat(proxy.nextLog()).isEqualTo("-1 SD-- 0 b/s");
         }
     }
@@ -270,14 +270,14 @@ class SpliceTest {
             client.send("one");
             server.expect("one").send("three");
             client.expect("three");
-            Patience.await(
+            Polling.await(
                     splicedBytes + " bytes spliced",
                     () -> pipes(proxy).splicedBytes() == splicedBytes,
                     () -> "" + pipes(proxy).splicedBytes());
             Counters front = proxy.frontend("f").counters();
             LongSupplier counted =
                     () -> front.sum(Counter.H1_SPLICED_IN) + front.sum(Counter.H1_SPLICED_OUT);
-            Patience.await(
+            Polling.await(
                     "them to be counted",
                     () -> counted.getAsLong() == splicedBytes,
                     () -> "" + counted.getAsLong());

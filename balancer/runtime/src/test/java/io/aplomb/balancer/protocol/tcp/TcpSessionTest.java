@@ -32,7 +32,7 @@ class TcpSessionTest {
     }
 
     @Test
-    void session_plain_relaysBothWaysAndClosesHalfByHalf() {
+    void session_plain_relaysBothWaysWithHalfClose() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "", "");
                 Wire client = proxy.connect("f")) {
@@ -49,18 +49,18 @@ class TcpSessionTest {
     /** Each peer finishes sending while the other is slow; no data may be lost. */
     @RepeatedTest(20)
     void session_large_isComplete() {
-        byte[] much = new byte[20 << 20];
+        byte[] largePayload = new byte[20 << 20];
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = proxy(origin.port(), "", "");
                 Wire client = proxy.connect("f")) {
             Wire server = origin.accept();
-            Thread.ofVirtual().start(() -> server.send(much).finishSending());
-            Thread.ofVirtual().start(() -> client.send(much).finishSending());
+            Thread.ofVirtual().start(() -> server.send(largePayload).finishSending());
+            Thread.ofVirtual().start(() -> client.send(largePayload).finishSending());
             CompletableFuture<Integer> read =
-                    CompletableFuture.supplyAsync(() -> server.readBytes(much.length).length);
-            assertThat(client.readToEnd()).hasSize(much.length);
+                    CompletableFuture.supplyAsync(() -> server.readBytes(largePayload.length).length);
+            assertThat(client.readToEnd()).hasSize(largePayload.length);
             assertThat(proxy.nextLog()).isEqualTo("-1 ---- 0 b/s");
-            assertThat(read.join()).isEqualTo(much.length);
+            assertThat(read.join()).isEqualTo(largePayload.length);
         }
     }
 
@@ -74,7 +74,7 @@ class TcpSessionTest {
     }
 
     @Test
-    void client_turnedAwayBeforeItIsRead_seesAnEndAndNoReset() throws IOException {
+    void client_rejectedBeforeItIsRead_getsAFinAndNoReset() throws IOException {
         try (RunningProxy proxy =
                         RunningProxy.start(
                                 "frontend f\n mode tcp\n bind 127.0.0.1:1 defer-accept\n");
@@ -124,7 +124,7 @@ class TcpSessionTest {
     }
 
     @Test
-    void rdpToken_namingNobody_isBalanced() {
+    void rdpToken_namingNoServer_isBalanced() {
         try (ScriptedServer only = ScriptedServer.listening();
                 RunningProxy proxy =
                         proxy(
@@ -166,7 +166,7 @@ class TcpSessionTest {
     }
 
     @Test
-    void contentRule_waiting_goesOnAfterTheDelay() {
+    void contentRule_waiting_continuesAfterTheDelay() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy =
                         proxy(
@@ -218,7 +218,7 @@ class TcpSessionTest {
     }
 
     @Test
-    void proxyProtocol_accepted_isPassedOn() {
+    void proxyProtocol_accepted_isForwarded() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy =
                         RunningProxy.start(

@@ -24,17 +24,17 @@ final class ConfiguredUsersTest {
         "abNANd1rDfiNc, false, secret, true",
         "!, false, secret, false",
     })
-    void authenticate_password_opensOrNot(
-            String stored, boolean clear, String given, boolean expected) {
+    void authenticate_password_isAcceptedOnlyIfItMatches(
+            String stored, boolean clear, String password, boolean expected) {
         User user = new User("joe", stored, clear, Set.of("admin"));
         ConfiguredUsers users =
                 new ConfiguredUsers(Map.of("list", new UserList("list", Map.of("joe", user))));
 
         for (int i = 0; i < 2; i++) {
-            assertThat(users.authenticate("list", "joe", given))
+            assertThat(users.authenticate("list", "joe", password))
                     .isEqualTo(expected ? Set.of("admin") : null);
         }
-        assertThat(users.authenticate("list", "jim", given)).isNull();
-        assertThat(users.authenticate("other", "joe", given)).isNull();
+        assertThat(users.authenticate("list", "jim", password)).isNull();
+        assertThat(users.authenticate("other", "joe", password)).isNull();
     }
 }

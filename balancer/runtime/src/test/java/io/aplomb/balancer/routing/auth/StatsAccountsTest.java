@@ -19,12 +19,12 @@ final class StatsAccountsTest {
         "Basic, admin, false",
         "Bearer, op:2, false",
     })
-    void open_credentials_areChecked(String scheme, String credentials, boolean expected) {
+    void isAuthorized_credentials_areChecked(String scheme, String credentials, boolean expected) {
         String value =
                 scheme + " " + Base64.getEncoder().encodeToString(credentials.getBytes(ISO_8859_1));
 
-        assertThat(StatsAccounts.open(page(true), value)).isEqualTo(expected);
-        assertThat(StatsAccounts.open(page(false), value)).isTrue();
+        assertThat(StatsAccounts.isAuthorized(page(true), value)).isEqualTo(expected);
+        assertThat(StatsAccounts.isAuthorized(page(false), value)).isTrue();
     }
 
     private static StatsPage page(boolean withUsers) {

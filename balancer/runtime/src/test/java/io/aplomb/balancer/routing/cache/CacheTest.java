@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.engine.RunningProxy;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.net.InetSocketAddress;
@@ -43,7 +43,7 @@ class CacheTest {
         try (server;
                 proxy) {
             client.close();
-            Patience.await(
+            Polling.await(
                     "nothing held",
                     () -> proxy.proxies().describeCaches().contains("blocks:16384)"),
                     proxy.proxies()::describeCaches);
@@ -99,14 +99,14 @@ class CacheTest {
     }
 
     @Test
-    void hit_doesNotGetRoundLaterRules() throws Exception {
+    void hit_doesNotBypassLaterRules() throws Exception {
         fetch(SMALL);
         proxy.reload(config + "http-request deny\n");
         assertThat(client.send(GET).readHead()).startsWith("HTTP/1.1 403 ");
     }
 
     @Test
-    void hit_whoseRequestStillOwesItsBody_isAnsweredAndEndsTheConnection() {
+    void hit_withIncompleteRequestBody_isServedAndClosesTheConnection() {
         fetch(SMALL);
         client.send("GET / HTTP/1.1\r\nHost: h\r\nContent-Length: 5\r\n\r\n");
         assertThat(client.readToEnd()).contains("connection: close").endsWith("ok");
@@ -139,7 +139,7 @@ class CacheTest {
                 "GET https://other/ HTTP/1.1\r\nHost: h\r\n",
                 "GET / HTTP/1.1\r\nHost: h\r\nConnection: x-forwarded-host\r\n"
             })
-    void response_thatMayBeAnotherSites_answersNoPlainRequest(String head) throws Exception {
+    void response_possiblyForAnotherSite_isNotServedToAPlainRequest(String head) throws Exception {
         proxy.reload(config + "option accept-invalid-http-request\n");
         fetch(head + "\r\n", SMALL);
         fetch(SMALL);

@@ -105,7 +105,7 @@ class ObjectStoreTest {
     private ObjectStore.@Nullable Entry begin(String key, int codings) {
         HttpHead head = new HttpHead();
         head.startResponse(1, 200, "OK");
-        return store.begin(
+        return store.create(
                 new Metadata(
                         key,
                         new Variant(codings, Map.of()),

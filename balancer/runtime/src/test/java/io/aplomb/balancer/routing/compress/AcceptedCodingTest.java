@@ -33,7 +33,7 @@ class AcceptedCodingTest {
                 "gzipped                       |",
                 "''                            |"
             })
-    void choose_acceptEncoding_givesTheBestLiked(String accepted, @Nullable Algorithm expected) {
+    void choose_acceptEncoding_selectsTheHighestQuality(String accepted, @Nullable Algorithm expected) {
         assertThat(AcceptedCoding.choose(request(FieldName.ACCEPT_ENCODING, accepted), ALLOWED))
                 .isEqualTo(expected);
     }
@@ -48,7 +48,7 @@ class AcceptedCodingTest {
                 "Mozilla/4.0 (compatible; MSIE 7.0; Windows NT 6.0)           | false",
                 "Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101     | false"
             })
-    void isFromBrokenBrowser_userAgent_knowsThoseThatFail(String agent, boolean broken) {
+    void isFromBrokenBrowser_userAgent_detectsAffectedBrowsers(String agent, boolean broken) {
         assertThat(AcceptedCoding.isFromBrokenBrowser(request(FieldName.USER_AGENT, agent)))
                 .isEqualTo(broken);
     }

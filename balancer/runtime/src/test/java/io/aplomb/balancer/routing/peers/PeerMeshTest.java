@@ -37,7 +37,7 @@ class PeerMeshTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void start_underTraffic_losesNoCountAnywhere(int seed) throws PeerFault {
+    void start_underTraffic_losesNoCountAnywhere(int seed) throws PeerProtocolException {
         Random random = new Random(seed);
         List<Runnable> calls = new ArrayList<>();
         for (Machine one : machines) {
@@ -63,11 +63,11 @@ class PeerMeshTest {
     }
 
     @Test
-    void restart_underTraffic_takesTheCountOfTheOthers() throws PeerFault {
+    void restart_underTraffic_takesTheCountOfTheOthers() throws PeerProtocolException {
         Machine fresh = machines.getFirst();
         List<Machine> old = machines.subList(1, machines.size());
         for (Machine machine : old) {
-            machine.resync.tick(Resync.PATIENCE_MS);
+            machine.resync.tick(Resync.TIMEOUT_MS);
             machine.learn(1_000, new Origin("a", false));
         }
         fresh.count("k");
@@ -98,7 +98,7 @@ class PeerMeshTest {
         directions.add(new Direction(there, here, Unpooled.buffer()));
     }
 
-    private void settle() throws PeerFault {
+    private void settle() throws PeerProtocolException {
         for (int round = 0; round < 30; round++) {
             directions.forEach(Direction::send);
             for (Direction direction : directions) {
@@ -107,14 +107,14 @@ class PeerMeshTest {
         }
     }
 
-    private record Direction(PeerSession from, PeerSession to, ByteBuf underWay) {
+    private record Direction(PeerSession from, PeerSession to, ByteBuf inFlight) {
         void send() {
-            from.say(underWay);
+            from.writePending(inFlight);
         }
 
-        void deliver() throws PeerFault {
-            while (underWay.isReadable()) {
-                to.hear(Objects.requireNonNull(MessageReader.next(underWay)), 0);
+        void deliver() throws PeerProtocolException {
+            while (inFlight.isReadable()) {
+                to.receive(Objects.requireNonNull(MessageReader.next(inFlight)), 0);
             }
         }
     }
@@ -146,7 +146,7 @@ class PeerMeshTest {
 
         void learn(long count, Origin origin) {
             StoredValue value = new StoredValue.Numbers(List.of(count));
-            table.learn(
+            table.applyRemote(
                     new EntryState(0, Value.of("k"), 0, Map.of(TableDataType.GPC0, value)), origin);
         }
 

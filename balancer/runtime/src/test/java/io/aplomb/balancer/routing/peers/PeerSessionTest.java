@@ -27,8 +27,8 @@ class PeerSessionTest {
     private final Machine two = new Machine("one");
 
     @Test
-    void change_isTold_andNotToldBack() throws PeerFault {
-        talkAsOldFriends();
+    void change_isSent_andNotEchoed() throws PeerProtocolException {
+        connectSynchronized();
         one.set("a", 7);
         assertThat(exchange()).isEqualTo(1);
         assertThat(two.get("a")).isEqualTo(7);
@@ -39,16 +39,16 @@ class PeerSessionTest {
     }
 
     @Test
-    void changesOfOneEntry_beforeTheyAreTold_areOne() throws PeerFault {
-        talkAsOldFriends();
+    void changesOfOneEntry_beforeSending_areCoalesced() throws PeerProtocolException {
+        connectSynchronized();
         IntStream.rangeClosed(1, 50).forEach(value -> one.set("a", value));
         assertThat(exchange()).isEqualTo(1);
         assertThat(two.get("a")).isEqualTo(50);
     }
 
     @Test
-    void newMachine_learnsAllOldOnesKnow_withTheTimeTheyHaveLeft() throws PeerFault {
-        talkAsOldFriends();
+    void newPeer_receivesAllEntries_withTheirRemainingLifetime() throws PeerProtocolException {
+        connectSynchronized();
         IntStream.range(0, 500).forEach(number -> one.set("own" + number, number));
         two.set("heard", 3);
         exchange();
@@ -64,13 +64,13 @@ class PeerSessionTest {
     }
 
     @Test
-    void lostMessages_areToldAgainOnTheNextConnection() throws PeerFault {
-        talkAsOldFriends();
+    void lostMessages_areResentOnTheNextConnection() throws PeerProtocolException {
+        connectSynchronized();
         one.set("a", 1);
         exchange();
         one.set("b", 2);
         ByteBuf lost = Unpooled.buffer();
-        one.speaker().say(lost);
+        one.activeSession().writePending(lost);
         assertThat(lost.isReadable()).isTrue();
         one.connect();
         two.connect();
@@ -79,8 +79,8 @@ class PeerSessionTest {
     }
 
     @Test
-    void openConnections_areOfOneMachineAlone() throws PeerFault {
-        talkAsOldFriends();
+    void openConnections_areNotReplicated() throws PeerProtocolException {
+        connectSynchronized();
         TableEntry entry = Objects.requireNonNull(one.table.track(Value.of("a")));
         one.table.count(entry, TableDataType.CONN_CUR, 0, 1);
         exchange();
@@ -88,17 +88,17 @@ class PeerSessionTest {
     }
 
     @Test
-    void manyChanges_areToldInBatches() throws PeerFault {
-        talkAsOldFriends();
+    void manyChanges_areSentInBatches() throws PeerProtocolException {
+        connectSynchronized();
         IntStream.range(0, 50).forEach(number -> one.set("k" + number, 1));
         ByteBuf batch = Unpooled.buffer();
-        assertThat(one.speaker().say(batch)).isTrue();
-        assertThat(two.hear(batch)).isEqualTo(30);
+        assertThat(one.activeSession().writePending(batch)).isTrue();
+        assertThat(two.receive(batch)).isEqualTo(30);
     }
 
     @Test
-    void change_firstOnItsConnection_isAcknowledgedByItsOwnNumber() throws PeerFault {
-        talkAsOldFriends();
+    void change_firstOnItsConnection_isAcknowledgedByItsOwnNumber() throws PeerProtocolException {
+        connectSynchronized();
         for (int value = 1; value <= 4; value++) {
             one.set("a", value);
             assertThat(exchange()).isEqualTo(1);
@@ -109,30 +109,30 @@ class PeerSessionTest {
     }
 
     /** Connects two peers that have both completed their resync. */
-    private void talkAsOldFriends() throws PeerFault {
+    private void connectSynchronized() throws PeerProtocolException {
         for (Machine machine : List.of(one, two)) {
-            machine.resync.tick(Resync.PATIENCE_MS);
+            machine.resync.tick(Resync.TIMEOUT_MS);
             machine.connect();
         }
         exchange();
     }
 
-    private int exchange() throws PeerFault {
+    private int exchange() throws PeerProtocolException {
         return exchange(one, two);
     }
 
     /** Exchanges messages until neither side has any pending, and returns the number of entries sent. */
-    private int exchange(Machine left, Machine right) throws PeerFault {
+    private int exchange(Machine left, Machine right) throws PeerProtocolException {
         int entries = 0;
-        int told;
+        int sent;
         boolean silent;
         do {
             ByteBuf toRight = Unpooled.buffer();
             ByteBuf toLeft = Unpooled.buffer();
-            boolean more = left.speaker().say(toRight) | right.speaker().say(toLeft);
+            boolean more = left.activeSession().writePending(toRight) | right.activeSession().writePending(toLeft);
             silent = !more && !toRight.isReadable() && !toLeft.isReadable();
-            told = right.hear(toRight) + left.hear(toLeft);
-            entries += told;
+            sent = right.receive(toRight) + left.receive(toLeft);
+            entries += sent;
         } while (!silent);
         return entries;
     }
@@ -164,16 +164,16 @@ class PeerSessionTest {
             session = new PeerSession(other, links, resync, true, 30);
         }
 
-        PeerSession speaker() {
+        PeerSession activeSession() {
             return Objects.requireNonNull(session);
         }
 
-        int hear(ByteBuf in) throws PeerFault {
+        int receive(ByteBuf in) throws PeerProtocolException {
             int updates = 0;
             PeerMessage message = MessageReader.next(in);
             while (message != null) {
                 updates += message instanceof PeerMessage.Update ? 1 : 0;
-                speaker().hear(message, 0);
+                activeSession().receive(message, 0);
                 message = MessageReader.next(in);
             }
             return updates;

@@ -9,29 +9,29 @@ class ResyncTest {
     private final Resync resync = new Resync(0);
 
     @Test
-    void onePeerAtATime_isAsked_untilOneKnowsAll() {
-        assertThat(resync.asks("a")).isTrue();
-        assertThat(resync.asks("b")).as("a is the resync source").isFalse();
-        resync.taught("a", false, 1_000);
-        assertThat(resync.asks("a")).as("it has no further entries").isFalse();
-        assertThat(resync.asks("b")).isTrue();
-        resync.taught("b", true, 2_000);
+    void peers_areAskedOneAtATime_untilOneIsUpToDate() {
+        assertThat(resync.trySelectSource("a")).isTrue();
+        assertThat(resync.trySelectSource("b")).as("a is the resync source").isFalse();
+        resync.transferFinished("a", false, 1_000);
+        assertThat(resync.trySelectSource("a")).as("it has no further entries").isFalse();
+        assertThat(resync.trySelectSource("b")).isTrue();
+        resync.transferFinished("b", true, 2_000);
         assertThat(resync.isComplete()).isTrue();
-        assertThat(resync.asks("c")).isFalse();
+        assertThat(resync.trySelectSource("c")).isFalse();
     }
 
     @Test
-    void lostTeacher_isReplaced() {
-        assertThat(resync.asks("a")).isTrue();
-        resync.lost("a", 1_000);
-        assertThat(resync.asks("b")).isTrue();
+    void disconnectedSource_isReplaced() {
+        assertThat(resync.trySelectSource("a")).isTrue();
+        resync.disconnected("a", 1_000);
+        assertThat(resync.trySelectSource("b")).isTrue();
     }
 
     @Test
-    void nobodyToAsk_isWaitedForAWhile() {
-        resync.tick(Resync.PATIENCE_MS - 1);
+    void noSource_completesAfterTheTimeout() {
+        resync.tick(Resync.TIMEOUT_MS - 1);
         assertThat(resync.isComplete()).isFalse();
-        resync.tick(Resync.PATIENCE_MS);
+        resync.tick(Resync.TIMEOUT_MS);
         assertThat(resync.isComplete()).isTrue();
     }
 }

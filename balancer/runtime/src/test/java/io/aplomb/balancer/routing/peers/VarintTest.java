@@ -27,18 +27,18 @@ class VarintTest {
         "33818864, f080808000",
         "-1, fff0fefefefefefefe0e"
     })
-    void number_isWrittenAsHaproxyDoes(long number, String octets) throws PeerFault {
+    void number_isWrittenAsHaproxyDoes(long number, String bytes) throws PeerProtocolException {
         ByteBuf buffer = Unpooled.buffer();
         Varint.write(buffer, number);
-        assertThat(ByteBufUtil.hexDump(buffer)).isEqualTo(octets);
+        assertThat(ByteBufUtil.hexDump(buffer)).isEqualTo(bytes);
         assertThat(Varint.read(buffer)).isEqualTo(number);
         assertThat(buffer.isReadable()).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "f0", "f080", "ffffffffffffffffffffffff"})
-    void number_thatDoesNotEnd_isAFault(String octets) {
-        ByteBuf buffer = Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(octets));
-        assertThatThrownBy(() -> Varint.read(buffer)).isInstanceOf(PeerFault.class);
+    void number_unterminated_isAProtocolError(String bytes) {
+        ByteBuf buffer = Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(bytes));
+        assertThatThrownBy(() -> Varint.read(buffer)).isInstanceOf(PeerProtocolException.class);
     }
 }

@@ -37,7 +37,7 @@ final class ServerCookieTest {
     }
 
     @Test
-    void of_configuredValue_countsMore() {
+    void of_configuredValue_takesPrecedence() {
         assertThat(ServerCookie.of(backend.servers().getLast())).isEqualTo("fixed");
     }
 
@@ -58,7 +58,7 @@ final class ServerCookieTest {
     }
 
     @BeforeEach
-    void giveKey() {
+    void setKey() {
         backend.dynamicCookies().enable(true);
         backend.dynamicCookies().key("MYKEY");
     }
@@ -71,7 +71,7 @@ final class ServerCookieTest {
                                 new NoFiles(),
                                 LoadOptions.forHost("host"))
                         .config();
-        Clock still =
+        Clock fixedClock =
                 new Clock() {
                     @Override
                     public long monotonicNs() {
@@ -83,7 +83,7 @@ final class ServerCookieTest {
                         return 0;
                     }
                 };
-        return new RunningProxies(Check.present(config, "configuration"), 10, still, 1)
+        return new RunningProxies(Check.present(config, "configuration"), 10, fixedClock, 1)
                 .backends()
                 .iterator()
                 .next();
@@ -97,7 +97,7 @@ final class ServerCookieTest {
 
         @Override
         public Content read(String path) {
-            return new Content.Octets(Bytes.EMPTY);
+            return new Content.Data(Bytes.EMPTY);
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RawMessageTest {
 
     @Test
-    void parse_message_isTakenApart() throws InvalidMessageException {
+    void parse_validMessage_returnsItsParts() throws InvalidMessageException {
         RawMessage message =
                 RawMessage.parse(
                         Bytes.ofUtf8(

@@ -10,14 +10,14 @@ class RateWindowTest {
     private final RateWindow window = new RateWindow(1_000, 0);
 
     @Test
-    void eventsOfThePresentPeriod_countFully() {
+    void eventsOfTheCurrentPeriod_countFully() {
         window.add(7, 10);
         window.add(3, 900);
         assertThat(window.rate(999)).isEqualTo(10);
     }
 
     @Test
-    void eventsOfTheFormerPeriod_countForTheirShareOfTheWindow() {
+    void eventsOfThePreviousPeriod_countForTheirShareOfTheWindow() {
         window.add(100, 500);
         assertThat(window.rate(1_000)).isEqualTo(100);
         assertThat(window.rate(1_250)).isEqualTo(75);
@@ -27,7 +27,7 @@ class RateWindowTest {
     }
 
     @Test
-    void twoPeriodsOfSilence_forgetEverything() {
+    void twoIdlePeriods_resetTheRate() {
         window.add(100, 0);
         assertThat(window.rate(2_000)).isZero();
         window.add(1, 50_000);
@@ -52,10 +52,10 @@ class RateWindowTest {
     }
 
     @Test
-    void room_isWhatALimitLeaves() {
+    void remaining_isTheLimitMinusTheRate() {
         window.add(8, 0);
-        assertThat(window.room(10, 0)).isEqualTo(2);
-        assertThat(window.room(5, 0)).isZero();
+        assertThat(window.remaining(10, 0)).isEqualTo(2);
+        assertThat(window.remaining(5, 0)).isZero();
     }
 
     @Test

@@ -27,14 +27,14 @@ class StickTableModelTest {
     private long nowMs;
     private long touches;
 
-    private static final class Twin {
+    private static final class ModelEntry {
         long touchedMs;
         long touchOrder;
         long count;
         int trackers;
     }
 
-    private final Map<Long, Twin> model = new HashMap<>();
+    private final Map<Long, ModelEntry> model = new HashMap<>();
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
@@ -61,7 +61,7 @@ class StickTableModelTest {
         TableEntry entry = table.track(Value.of(key));
         assertThat(entry != null).isEqualTo(obtain(key));
         if (entry != null) {
-            twin(key).trackers++;
+            modelEntry(key).trackers++;
             tracked.computeIfAbsent(key, each -> new ArrayList<>()).add(entry);
         }
     }
@@ -70,17 +70,17 @@ class StickTableModelTest {
         List<TableEntry> entries = tracked.getOrDefault(key, List.of());
         if (!entries.isEmpty()) {
             table.release(entries.removeLast());
-            twin(key).trackers--;
-            touch(twin(key));
+            modelEntry(key).trackers--;
+            touch(modelEntry(key));
         }
     }
 
     private void remove(StickTable table, long key) {
-        Twin twin = model.get(key);
+        ModelEntry modelEntry = model.get(key);
         StickTable.Removal expected =
-                twin == null
+                modelEntry == null
                         ? StickTable.Removal.ABSENT
-                        : twin.trackers > 0
+                        : modelEntry.trackers > 0
                                 ? StickTable.Removal.IN_USE
                                 : StickTable.Removal.REMOVED;
         assertThat(table.remove(Value.of(key))).isEqualTo(expected);
@@ -93,26 +93,26 @@ class StickTableModelTest {
         TableEntry entry = table.lookup(Value.of(key));
         if (entry != null) {
             table.count(entry, TableDataType.HTTP_REQ_CNT, 1);
-            twin(key).count++;
+            modelEntry(key).count++;
         }
     }
 
     private void compare(StickTable table, long key, String where) {
         assertThat(table.used()).as(where).isEqualTo(model.size());
         TableEntry entry = table.lookup(Value.of(key));
-        Twin twin = model.get(key);
-        assertThat(entry != null).as(where).isEqualTo(twin != null);
-        if (entry != null && twin != null) {
-            assertThat(entry.value(TableDataType.HTTP_REQ_CNT, 0)).as(where).isEqualTo(twin.count);
-            assertThat(entry.trackers()).as(where).isEqualTo(twin.trackers);
+        ModelEntry modelEntry = model.get(key);
+        assertThat(entry != null).as(where).isEqualTo(modelEntry != null);
+        if (entry != null && modelEntry != null) {
+            assertThat(entry.value(TableDataType.HTTP_REQ_CNT, 0)).as(where).isEqualTo(modelEntry.count);
+            assertThat(entry.trackers()).as(where).isEqualTo(modelEntry.trackers);
             assertThat(entry.expiresInMs())
                     .as(where)
-                    .isEqualTo(Math.max(0, twin.touchedMs + EXPIRE_MS - nowMs));
+                    .isEqualTo(Math.max(0, modelEntry.touchedMs + EXPIRE_MS - nowMs));
         }
     }
 
     private void expireModel() {
-        model.values().removeIf(twin -> twin.trackers == 0 && nowMs - twin.touchedMs >= EXPIRE_MS);
+        model.values().removeIf(modelEntry -> modelEntry.trackers == 0 && nowMs - modelEntry.touchedMs >= EXPIRE_MS);
     }
 
     private boolean obtain(long key) {
@@ -120,9 +120,9 @@ class StickTableModelTest {
             if (model.size() >= SIZE && !purgeOldest()) {
                 return false;
             }
-            model.put(key, new Twin());
+            model.put(key, new ModelEntry());
         }
-        touch(twin(key));
+        touch(modelEntry(key));
         return true;
     }
 
@@ -135,12 +135,12 @@ class StickTableModelTest {
         return oldest.isPresent();
     }
 
-    private void touch(Twin twin) {
-        twin.touchedMs = nowMs;
-        twin.touchOrder = touches++;
+    private void touch(ModelEntry modelEntry) {
+        modelEntry.touchedMs = nowMs;
+        modelEntry.touchOrder = touches++;
     }
 
-    private Twin twin(long key) {
+    private ModelEntry modelEntry(long key) {
         return Objects.requireNonNull(model.get(key));
     }
 

@@ -31,7 +31,7 @@ class StickTableTest {
     }
 
     @Test
-    void entry_touched_livesOn() {
+    void entry_touched_doesNotExpire() {
         StickTable table = table(KeyType.INTEGER, 10, 30_000, false);
         TableEntry entry = obtain(table, 1);
         nowMs += 20_000;
@@ -56,7 +56,7 @@ class StickTableTest {
     }
 
     @Test
-    void fullTable_leastRecentlyTouchedMakesRoom() {
+    void fullTable_evictsTheLeastRecentlyTouched() {
         StickTable table = table(KeyType.INTEGER, 3, 0, false);
         for (int key : new int[] {1, 2, 3, 1, 4}) {
             obtain(table, key);
@@ -109,7 +109,7 @@ class StickTableTest {
     }
 
     @Test
-    void keys_areCastAndCut() {
+    void keys_areCastAndTruncated() {
         StickTable strings = table(KeyType.STRING, 10, 0, false);
         strings.obtain(Value.of("/verylongpathhere"));
         assertThat(strings.lookup(Value.of("/verylongpat and more"))).isNotNull();

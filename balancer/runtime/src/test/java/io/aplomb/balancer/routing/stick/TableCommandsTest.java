@@ -34,8 +34,8 @@ class TableCommandsTest {
 
     @BeforeEach
     void fill() {
-        commands.set(words("t1 key 127.0.0.1 data.conn_cnt 5 data.gpc0 2"));
-        commands.set(words("t1 key 1.2.3.4 data.gpc0 7 data.conn_rate 5 data.server_id 7"));
+        commands.set(tokens("t1 key 127.0.0.1 data.conn_cnt 5 data.gpc0 2"));
+        commands.set(tokens("t1 key 1.2.3.4 data.gpc0 7 data.conn_rate 5 data.server_id 7"));
         paths.obtain(Value.of("/verylongpathhere"));
         paths.obtain(Value.of("/a"));
     }
@@ -54,14 +54,14 @@ class TableCommandsTest {
     @Test
     void show_table_entriesInOrderOfKeysAndHaproxysOrderOfData() {
         nowMs += 1;
-        assertThat(withoutNames(commands.show(words("t1"))))
+        assertThat(withoutIds(commands.show(tokens("t1"))))
                 .isEqualTo(
                         """
                         # table: t1, type: ip, size:20480, used:2
                         0x: key=1.2.3.4 use=0 exp=29999 server_id=7 gpt0=0 gpc0=7 conn_cnt=0 conn_rate(3000)=5
                         0x: key=127.0.0.1 use=0 exp=29999 server_id=0 gpt0=0 gpc0=2 conn_cnt=5 conn_rate(3000)=0
                         """);
-        assertThat(withoutNames(commands.show(words("t2"))))
+        assertThat(withoutIds(commands.show(tokens("t2"))))
                 .isEqualTo(
                         """
                         # table: t2, type: string, size:3, used:2
@@ -71,38 +71,38 @@ class TableCommandsTest {
     }
 
     @Test
-    void show_arrays_oneNumberAnElement() {
-        commands.set(words("t3 key 5"));
-        assertThat(withoutNames(commands.show(words("t3"))))
+    void show_arrays_printOneValuePerElement() {
+        commands.set(tokens("t3 key 5"));
+        assertThat(withoutIds(commands.show(tokens("t3"))))
                 .endsWith("0x: key=5 use=0 exp=10000 gpc0=0 gpc1=0 gpc2=0\n");
     }
 
     @Test
     void show_keyOrFilter_onlyThose() {
-        assertThat(withoutNames(commands.show(words("t1 key 1.2.3.4"))))
+        assertThat(withoutIds(commands.show(tokens("t1 key 1.2.3.4"))))
                 .startsWith("# table: t1, type: ip, size:20480, used:2\n0x: key=1.2.3.4 use=0 ");
-        assertThat(commands.show(words("t1 key 9.9.9.9"))).isEmpty();
-        assertThat(commands.show(words("t1 data.gpc0 gt 3")).lines()).hasSize(2);
-        assertThat(commands.show(words("t1 data.gpc0 gt 1 data.conn_cnt eq 5")).lines()).hasSize(2);
-        assertThat(commands.show(words("t1 data.gpc0 gt 100")).lines()).hasSize(1);
+        assertThat(commands.show(tokens("t1 key 9.9.9.9"))).isEmpty();
+        assertThat(commands.show(tokens("t1 data.gpc0 gt 3")).lines()).hasSize(2);
+        assertThat(commands.show(tokens("t1 data.gpc0 gt 1 data.conn_cnt eq 5")).lines()).hasSize(2);
+        assertThat(commands.show(tokens("t1 data.gpc0 gt 100")).lines()).hasSize(1);
     }
 
     @Test
     void clear_filterKeyAll() {
-        assertThat(commands.clear(words("t1 data.gpc0 gt 3"))).isEmpty();
+        assertThat(commands.clear(tokens("t1 data.gpc0 gt 3"))).isEmpty();
         assertThat(addresses.used()).isEqualTo(1);
-        assertThat(commands.clear(words("t1 key 127.0.0.1"))).isEmpty();
+        assertThat(commands.clear(tokens("t1 key 127.0.0.1"))).isEmpty();
         assertThat(addresses.used()).isZero();
-        assertThat(commands.clear(words("t2"))).isEmpty();
+        assertThat(commands.clear(tokens("t2"))).isEmpty();
         assertThat(paths.used()).isZero();
     }
 
     @Test
     void clear_trackedKey_isRefused() {
         paths.track(Value.of("/a"));
-        assertThat(commands.clear(words("t2 key /a")))
+        assertThat(commands.clear(tokens("t2 key /a")))
                 .isEqualTo("Entry currently in use, cannot remove\n");
-        commands.clear(words("t2"));
+        commands.clear(tokens("t2"));
         assertThat(paths.used()).isEqualTo(1);
     }
 
@@ -125,28 +125,28 @@ class TableCommandsTest {
                 "set   | t1 key 1.2.3.4 data.gpc0 | Require a valid integer value to store",
                 "set   | t2 key a b               | \"data.<type>\" followed by a value expected",
             })
-    void wrongCommand_saysWhatIsWrong(String command, String words, String answer) {
-        List<String> arguments = words(words);
+    void invalidCommand_returnsAnErrorMessage(String command, String tokens, String response) {
+        List<String> arguments = tokens(tokens);
         String got =
                 switch (command) {
                     case "show" -> commands.show(arguments);
                     case "clear" -> commands.clear(arguments);
                     default -> commands.set(arguments);
                 };
-        assertThat(got).isEqualTo(answer + "\n");
+        assertThat(got).isEqualTo(response + "\n");
     }
 
     @Test
     void hostileKey_cannotForgeALine() {
         paths.obtain(Value.of("/x\n0x1: y"));
-        assertThat(commands.show(words("t2"))).contains("key=/x\\n0x1:\\ y use=0");
+        assertThat(commands.show(tokens("t2"))).contains("key=/x\\n0x1:\\ y use=0");
     }
 
-    private static String withoutNames(String text) {
+    private static String withoutIds(String text) {
         return text.replaceAll("0x[0-9a-f]+:", "0x:");
     }
 
-    private static List<String> words(String text) {
+    private static List<String> tokens(String text) {
         return List.of(text.strip().split(" +"));
     }
 

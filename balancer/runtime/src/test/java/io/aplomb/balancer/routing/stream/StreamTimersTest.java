@@ -43,7 +43,7 @@ final class StreamTimersTest {
     }
 
     @Test
-    void dataMs_tcp_beginsWithTheConnection() {
+    void dataMs_tcp_startsAtTheConnect() {
         timers.accepted(ACCEPT_US, 0);
         timers.queueDone(0);
         timers.connectDone(10 * MS);
@@ -60,7 +60,7 @@ final class StreamTimersTest {
     }
 
     @Test
-    void accepted_nextExchange_forgetsTheFormer() {
+    void accepted_nextExchange_clearsThePreviousTimes() {
         exchange();
         timers.accepted(ACCEPT_US + 1, 100 * MS);
 

@@ -19,7 +19,7 @@ final class TerminationTest {
     }
 
     @Test
-    void text_withCookies_tellsBothSides() {
+    void text_withCookies_showsBothCookieStates() {
         termination.requestCookie(RequestCookie.VALID);
         termination.responseCookie(ResponseCookie.UPDATED);
 

@@ -31,10 +31,10 @@ class DiagnosticOptionTest {
 
     @ParameterizedTest
     @CsvSource({"-db, false, false", "-c, false, true", "-dD, true, true"})
-    void diagLinesAndAdvice_speakWhenAsked_andAreNoWarnings(
-            String option, boolean diagLine, boolean advice, @TempDir Path folder)
+    void diagLinesAndAdvice_arePrintedOnRequest_andAreNotWarnings(
+            String option, boolean diagLine, boolean advice, @TempDir Path directory)
             throws Exception {
-        Path file = Files.writeString(folder.resolve("a.cfg"), CONFIG);
+        Path file = Files.writeString(directory.resolve("a.cfg"), CONFIG);
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, UTF_8);
         var run =
@@ -48,9 +48,9 @@ class DiagnosticOptionTest {
 
         assertThat(run.run(List.of(option, "-dW", "-f", file.toString()))).isNotZero();
 
-        String said = bytes.toString(UTF_8);
-        assertThat(said).contains("listener").doesNotContain("zero-warning");
-        assertThat(said.contains("look here")).as(said).isEqualTo(diagLine);
-        assertThat(said.contains("never expire")).as(said).isEqualTo(advice);
+        String output = bytes.toString(UTF_8);
+        assertThat(output).contains("listener").doesNotContain("zero-warning");
+        assertThat(output.contains("look here")).as(output).isEqualTo(diagLine);
+        assertThat(output.contains("never expire")).as(output).isEqualTo(advice);
     }
 }

@@ -81,7 +81,7 @@ class HaproxyCommandLineTest {
     }
 
     @Test
-    void wrongWords_areNamed() {
+    void invalidArguments_areNamed() {
         refuses("option '-f' needs an argument", "-f");
         refuses("option '-n' needs a number, not 'many'", "-n", "many");
         refuses("option '-n' needs a number, not '-1'", "-n", "-1");
@@ -91,13 +91,13 @@ class HaproxyCommandLineTest {
         refuses("unexpected '': a configuration file is given with -f, or after --", "");
     }
 
-    private static void refuses(String message, String... words) {
-        assertThatThrownBy(() -> parse(words))
+    private static void refuses(String message, String... argv) {
+        assertThatThrownBy(() -> parse(argv))
                 .isInstanceOf(UsageException.class)
                 .hasMessage(message);
     }
 
-    private static HaproxyArguments parse(String... words) throws UsageException {
-        return HaproxyCommandLine.parse(List.of(words));
+    private static HaproxyArguments parse(String... argv) throws UsageException {
+        return HaproxyCommandLine.parse(List.of(argv));
     }
 }

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests signals and daemon mode with real processes and a scripted engine. */
 @Timeout(60)
 class ProxyProcessTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
     void configuration() throws IOException {
-        var _ = Files.writeString(folder.resolve("a.cfg"), "");
+        var _ = Files.writeString(directory.resolve("a.cfg"), "");
     }
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class ProxyProcessTest {
     }
 
     @Test
-    void signal_ignoredByTheParent_isObeyedAllTheSame() throws Exception {
+    void signal_ignoredByTheParent_isStillHandled() throws Exception {
         Process proxy =
                 startInShell(
                         "trap '' INT HUP; exec \"$@\"",
@@ -85,7 +85,7 @@ class ProxyProcessTest {
         try {
             assertThat(pid).isNotEqualTo(parent.pid());
             assertThat(session(pid)).isEqualTo(pid);
-            assertThat(link(pid, "9")).isEqualTo(folder.resolve("a.cfg").toString());
+            assertThat(link(pid, "9")).isEqualTo(directory.resolve("a.cfg").toString());
             for (String stream : List.of("0", "1", "2")) {
                 assertThat(link(pid, stream)).isEqualTo("/dev/null");
             }
@@ -101,7 +101,7 @@ class ProxyProcessTest {
         assertThat(parent.waitFor()).isZero();
         long pid = awaitPid("configured.pid");
         kill("TERM", pid);
-        Files.delete(folder.resolve("configured.pid"));
+        Files.delete(directory.resolve("configured.pid"));
 
         Process foreground = start("daemon", "-db", "-f", "a.cfg");
         assertThat(awaitPid("configured.pid")).isEqualTo(foreground.pid());
@@ -110,12 +110,12 @@ class ProxyProcessTest {
     }
 
     @Test
-    void daemon_thatCannotStart_failsTheParentAndIsHeard() throws Exception {
+    void daemon_thatCannotStart_failsTheParentAndPrintsWhy() throws Exception {
         Process parent = start("fail", "-D", "-f", "a.cfg", "-p", "proxy.pid");
-        String said = new String(parent.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(parent.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(parent.waitFor()).isEqualTo(1);
-        assertThat(said).contains("cannot bind socket");
-        assertThat(folder.resolve("proxy.pid")).doesNotExist();
+        assertThat(output).contains("cannot bind socket");
+        assertThat(directory.resolve("proxy.pid")).doesNotExist();
     }
 
     @ParameterizedTest
@@ -126,11 +126,11 @@ class ProxyProcessTest {
         assertThat(proxy.waitFor()).isEqualTo(code);
     }
 
-    private Process start(String... words) throws IOException {
-        return startInShell("exec \"$@\"", words);
+    private Process start(String... arguments) throws IOException {
+        return startInShell("exec \"$@\"", arguments);
     }
 
-    private Process startInShell(String script, String... words) throws IOException {
+    private Process startInShell(String script, String... arguments) throws IOException {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -145,12 +145,12 @@ class ProxyProcessTest {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 ScriptedMain.class.getName()));
-        command.addAll(List.of(words));
-        return new ProcessBuilder(command).directory(folder.toFile()).start();
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).directory(directory.toFile()).start();
     }
 
     private long awaitPid(String name) throws Exception {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         while (!Files.exists(file) || Files.readString(file).isEmpty()) {
             Thread.onSpinWait();
         }

@@ -32,11 +32,11 @@ class ProxyRunTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @BeforeEach
     void configuration() throws IOException {
-        var _ = Files.writeString(folder.resolve("a.cfg"), "");
+        var _ = Files.writeString(directory.resolve("a.cfg"), "");
     }
 
     @Test
@@ -55,7 +55,7 @@ class ProxyRunTest {
 
     @Test
     void check_withWarnings_isValidUnlessWarningsAreForbidden() {
-        program.saying(WARNING);
+        program.withNotices(WARNING);
         assertThat(run("-c", "-f", "a.cfg")).isZero();
         assertThat(text(out)).isEqualTo("Warnings were found.\nConfiguration file is valid\n");
         assertThat(text(err))
@@ -65,7 +65,7 @@ class ProxyRunTest {
 
     @Test
     void check_ofWrongConfiguration_showsEveryNoticeAndFails() {
-        program.saying(WARNING, ALERT);
+        program.withNotices(WARNING, ALERT);
         assertThat(run("-c", "-f", "a.cfg")).isEqualTo(1);
         assertThat(text(out)).isEmpty();
         assertThat(text(err))
@@ -74,7 +74,7 @@ class ProxyRunTest {
     }
 
     @Test
-    void configuration_withoutListener_isRightButDoesNotStart() {
+    void configuration_withoutListener_isValidButDoesNotStart() {
         program.withoutListener();
         assertThat(run("-c", "-f", "a.cfg")).isEqualTo(2);
         assertThat(text(out)).contains("has no error but will not start (no listener)");
@@ -84,18 +84,18 @@ class ProxyRunTest {
     }
 
     @Test
-    void folder_asConfiguration_standsForItsCfgFilesInOrder() throws IOException {
-        Path conf = Files.createDirectory(folder.resolve("conf.d"));
+    void directory_asConfiguration_expandsToItsCfgFilesInOrder() throws IOException {
+        Path conf = Files.createDirectory(directory.resolve("conf.d"));
         for (String name : List.of("b.cfg", "B.cfg", "10.cfg", "notes.txt", ".hidden.cfg")) {
             var _ = Files.writeString(conf.resolve(name), "");
         }
         assertThat(run("-c", "-f", "conf.d", "-f", "a.cfg", "-n", "7")).isZero();
-        assertThat(program.setup().files()).containsExactly(conf, folder.resolve("a.cfg"));
+        assertThat(program.setup().files()).containsExactly(conf, directory.resolve("a.cfg"));
         assertThat(
                         ConfigurationFiles.current(conf).stream()
                                 .map(file -> file.getFileName().toString()))
                 .containsExactly("10.cfg", "B.cfg", "b.cfg");
-        assertThat(program.setup().directory()).isEqualTo(folder);
+        assertThat(program.setup().directory()).isEqualTo(directory);
         assertThat(program.setup().maxConnections()).hasValue(7);
         assertThat(program.setup().environment()).containsEntry("NAME", "value");
     }
@@ -115,7 +115,7 @@ class ProxyRunTest {
     }
 
     @Test
-    void masterMode_opensTheMasterSocketWithTheRightsOfTheStart() {
+    void masterMode_opensTheMasterSocketBeforeDroppingPrivileges() {
         signals.request(Request.STOP);
         assertThat(run("-W", "-S", "/run/master.sock,mode,600", "-f", "a.cfg")).isZero();
         assertThat(program.calls())
@@ -128,7 +128,7 @@ class ProxyRunTest {
     }
 
     @Test
-    void formerProcess_isToldToFinishOnceThisOneServes() throws Exception {
+    void oldProcess_isSoftStoppedOnceThisOneServes() throws Exception {
         Process former = new ProcessBuilder("sleep", "60").start();
         signals.request(Request.STOP);
         assertThat(run("-db", "-f", "a.cfg", "-sf", Long.toString(former.pid()))).isZero();
@@ -148,7 +148,7 @@ class ProxyRunTest {
         signals.request(Request.STOP);
         assertThat(run("-db", "-f", "a.cfg", "-p", "proxy.pid")).isZero();
         assertThat(program.calls()).containsExactly("load", "start", "settle", "stop");
-        assertThat(Files.readString(folder.resolve("proxy.pid")))
+        assertThat(Files.readString(directory.resolve("proxy.pid")))
                 .isEqualTo(ProcessHandle.current().pid() + "\n");
     }
 
@@ -183,13 +183,13 @@ class ProxyRunTest {
         assertThat(text(err)).contains("the proxy engine is not in this build");
     }
 
-    private int run(String... words) {
-        return run(Optional.of(program), words);
+    private int run(String... arguments) {
+        return run(Optional.of(program), arguments);
     }
 
-    private int run(Optional<ProxyProgram> engine, String... words) {
-        var all = new ArrayList<>(List.of("-C", folder.toString()));
-        all.addAll(List.of(words));
+    private int run(Optional<ProxyProgram> engine, String... arguments) {
+        var all = new ArrayList<>(List.of("-C", directory.toString()));
+        all.addAll(List.of(arguments));
         return new ProxyRun(
                         engine,
                         Map.of("NAME", "value"),

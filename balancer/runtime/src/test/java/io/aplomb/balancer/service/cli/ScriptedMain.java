@@ -9,14 +9,14 @@ import java.util.Optional;
 public final class ScriptedMain {
     private ScriptedMain() {}
 
-    /** Runs {@code aplomb proxy}. @param words the engine's behaviour ({@code serve}, {@code daemon} or {@code fail}), then the proxy's arguments */
-    public static void main(String[] words) {
+    /** Runs {@code aplomb proxy}. @param arguments the engine's behaviour ({@code serve}, {@code daemon} or {@code fail}), then the proxy's arguments */
+    public static void main(String[] arguments) {
         ScriptedProgram program = new ScriptedProgram();
-        switch (words[0]) {
+        switch (arguments[0]) {
             case "serve" -> {}
             case "daemon" -> program.daemon(Path.of("configured.pid").toAbsolutePath());
             case "fail" -> program.failingToStart("cannot bind socket");
-            default -> throw new IllegalArgumentException(words[0]);
+            default -> throw new IllegalArgumentException(arguments[0]);
         }
         int code =
                 new ProxyRun(
@@ -26,7 +26,7 @@ public final class ScriptedMain {
                                 System.out,
                                 System.err,
                                 "1.2.3")
-                        .run(List.of(words).subList(1, words.length));
+                        .run(List.of(arguments).subList(1, arguments.length));
         System.exit(code);
     }
 }

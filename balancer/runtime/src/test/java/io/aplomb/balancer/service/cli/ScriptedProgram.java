@@ -19,8 +19,8 @@ public final class ScriptedProgram implements ProxyProgram {
     private Optional<String> startFailure = Optional.empty();
     private Optional<Setup> setup = Optional.empty();
 
-    ScriptedProgram saying(Notice... said) {
-        notices = List.of(said);
+    ScriptedProgram withNotices(Notice... reported) {
+        notices = List.of(reported);
         return this;
     }
 
@@ -53,9 +53,9 @@ public final class ScriptedProgram implements ProxyProgram {
     }
 
     @Override
-    public Loaded load(Setup given) {
+    public Loaded load(Setup loadedSetup) {
         called("load");
-        setup = Optional.of(given);
+        setup = Optional.of(loadedSetup);
         return new ScriptedLoaded();
     }
 
@@ -113,7 +113,7 @@ public final class ScriptedProgram implements ProxyProgram {
         }
 
         @Override
-        public List<Notice> settle() {
+        public List<Notice> finishStartup() {
             called("settle");
             return List.of();
         }
@@ -134,8 +134,8 @@ public final class ScriptedProgram implements ProxyProgram {
         }
 
         @Override
-        public void accept(boolean wanted) {
-            called("accept " + wanted);
+        public void accept(boolean enabled) {
+            called("accept " + enabled);
         }
 
         @Override

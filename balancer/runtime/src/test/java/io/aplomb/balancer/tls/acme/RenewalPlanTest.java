@@ -19,7 +19,7 @@ class RenewalPlanTest {
     }
 
     @Test
-    void pauses_doubleFromFiveMinutesToADay() {
+    void backoff_repeatedFailures_doublesFromFiveMinutesToADay() {
         RenewalPlan plan = RenewalPlan.first();
         assertThat(plan.due()).isBefore(START);
         Duration[] pauses = new Duration[12];
@@ -34,7 +34,7 @@ class RenewalPlanTest {
     }
 
     @Test
-    void authority_thatNamesATime_isNotAskedBefore() {
+    void retryAfter_sentByAuthority_isHonoured() {
         Instant later = START.plus(Duration.ofDays(3));
         assertThat(RenewalPlan.first().failed(START, later).due()).isEqualTo(later);
         assertThat(RenewalPlan.first().failed(START, START).due()).isAfter(START);

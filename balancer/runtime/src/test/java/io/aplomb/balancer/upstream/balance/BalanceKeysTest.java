@@ -20,7 +20,7 @@ class BalanceKeysTest {
         "http://h/p/q?x, false, 0, 0, true, /p/q",
         "http://h/p/q?x, false, 0, 0, false, http://h/p/q",
     })
-    void uri_partAsked_isTheKey(
+    void uri_configuredPart_isTheKey(
             String uri, boolean whole, int length, int depth, boolean pathOnly, String key) {
         var part = new BalanceKeys.UriPart(whole, length, depth, pathOnly);
         byte[] bytes = bytes(uri);

@@ -95,13 +95,13 @@ class HaproxyChoicesTest {
     }
 
     private static Balancer<FakeServer> hashBalancer(String hashType, String balance) {
-        List<String> words = List.of(hashType.split(" "));
-        boolean consistent = words.getFirst().equals("consistent");
+        List<String> tokens = List.of(hashType.split(" "));
+        boolean consistent = tokens.getFirst().equals("consistent");
         HashFunction function =
-                words.size() > 1
-                        ? HashFunction.valueOf(words.get(1).toUpperCase(Locale.ROOT))
+                tokens.size() > 1
+                        ? HashFunction.valueOf(tokens.get(1).toUpperCase(Locale.ROOT))
                         : HashFunction.SDBM;
-        boolean avalanche = words.contains("avalanche") || (consistent && words.size() == 1);
+        boolean avalanche = tokens.contains("avalanche") || (consistent && tokens.size() == 1);
         var hash = new KeyHash(function, avalanche, balance.equals("source"));
         return consistent ? Balancers.consistentHash(hash, 0) : Balancers.mapHash(hash);
     }
@@ -118,14 +118,14 @@ class HaproxyChoicesTest {
 
     private static void setKey(Selection selection, String balance, String key) throws IOException {
         byte[] bytes = key.getBytes(UTF_8);
-        List<String> words = List.of(balance.split(" "));
-        switch (words.getFirst()) {
+        List<String> tokens = List.of(balance.split(" "));
+        switch (tokens.getFirst()) {
             case "source" -> selection.key(InetAddress.getByName(key).getAddress());
             case "uri" ->
-                    selection.key(bytes, BalanceKeys.uri(bytes, 0, bytes.length, uriPart(words)));
+                    selection.key(bytes, BalanceKeys.uri(bytes, 0, bytes.length, uriPart(tokens)));
             case "url_param" -> {
                 int query = key.indexOf('?') + 1;
-                byte[] name = words.get(1).getBytes(UTF_8);
+                byte[] name = tokens.get(1).getBytes(UTF_8);
                 selection.key(
                         bytes,
                         query == 0
@@ -135,24 +135,24 @@ class HaproxyChoicesTest {
             case "hdr(host)" ->
                     selection.key(
                             bytes,
-                            words.contains("use_domain_only")
+                            tokens.contains("use_domain_only")
                                     ? BalanceKeys.mainDomain(bytes, 0, bytes.length)
                                     : new KeyRange(0, bytes.length));
             default -> throw new IllegalArgumentException(balance);
         }
     }
 
-    private static BalanceKeys.UriPart uriPart(List<String> words) {
+    private static BalanceKeys.UriPart uriPart(List<String> tokens) {
         return new BalanceKeys.UriPart(
-                words.contains("whole"),
-                numberAfter(words, "len"),
-                numberAfter(words, "depth"),
-                words.contains("path-only"));
+                tokens.contains("whole"),
+                numberAfter(tokens, "len"),
+                numberAfter(tokens, "depth"),
+                tokens.contains("path-only"));
     }
 
-    private static int numberAfter(List<String> words, String keyword) {
-        int at = words.indexOf(keyword);
-        return at < 0 ? 0 : Integer.parseInt(words.get(at + 1));
+    private static int numberAfter(List<String> tokens, String keyword) {
+        int at = tokens.indexOf(keyword);
+        return at < 0 ? 0 : Integer.parseInt(tokens.get(at + 1));
     }
 
     private static List<Scenario> scenarios() throws IOException {

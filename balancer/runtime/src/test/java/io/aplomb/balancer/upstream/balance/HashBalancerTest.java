@@ -97,10 +97,10 @@ class HashBalancerTest {
         balancer.update(five.subList(1, 5));
         balancer.loadOf(five);
         five.getFirst().connections = 100;
-        FakeServer home = Objects.requireNonNull(balancer.pick(keyed("hot")));
-        home.connections = 20;
+        FakeServer originalServer = Objects.requireNonNull(balancer.pick(keyed("hot")));
+        originalServer.connections = 20;
 
-        assertThat(balancer.pick(keyed("hot"))).isSameAs(home);
+        assertThat(balancer.pick(keyed("hot"))).isSameAs(originalServer);
     }
 
     @Test

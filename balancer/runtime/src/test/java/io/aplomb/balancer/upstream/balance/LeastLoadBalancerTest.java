@@ -72,7 +72,7 @@ class LeastLoadBalancerTest {
     }
 
     @Test
-    void first_lowestIdWithRoom() {
+    void first_selectsLowestIdWithAFreeSlot() {
         Balancer<FakeServer> balancer = Balancers.first();
         balancer.update(List.of(c, b, a.maxConnections(2)));
         assertThat(picks(balancer, 2)).isEqualTo("aa");

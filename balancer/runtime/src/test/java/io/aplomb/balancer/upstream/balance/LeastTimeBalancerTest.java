@@ -40,7 +40,7 @@ class LeastTimeBalancerTest {
     }
 
     @Test
-    void newServer_beforeItsFirstAnswer_isNotFlooded() {
+    void newServer_beforeItsFirstResponse_isNotFlooded() {
         assertThat(chosenAt(0)).isEqualTo("b");
         b.connections = 1;
         assertThat(chosenAt(0)).isEqualTo("a");

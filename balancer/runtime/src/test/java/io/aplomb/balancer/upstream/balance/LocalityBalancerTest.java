@@ -22,41 +22,41 @@ class LocalityBalancerTest {
     @Test
     void lblc_key_staysAlthoughOthersAreIdler() {
         Balancer<FakeServer> balancer = lblc(EXPIRE_MS);
-        FakeServer home = pick(balancer, "k", 0);
-        home.connections(9);
-        assertThat(pick(balancer, "k", 1)).isSameAs(home);
-        assertThat(pick(balancer, "other", 1)).isNotSameAs(home);
+        FakeServer assigned = pick(balancer, "k", 0);
+        assigned.connections(9);
+        assertThat(pick(balancer, "k", 1)).isSameAs(assigned);
+        assertThat(pick(balancer, "other", 1)).isNotSameAs(assigned);
     }
 
     @Test
-    void lblc_homeOverloadedAndAnotherHalfIdle_keyMovesForGood() {
+    void lblc_serverOverloadedAndAnotherHalfIdle_keyMovesPermanently() {
         Balancer<FakeServer> balancer = lblc(EXPIRE_MS);
-        FakeServer home = pick(balancer, "k", 0);
+        FakeServer assigned = pick(balancer, "k", 0);
         all.forEach(server -> server.connections(5));
-        home.connections(11);
-        assertThat(pick(balancer, "k", 1)).as("no server is under half its weight").isSameAs(home);
-        FakeServer idle = home == c ? b : c;
+        assigned.connections(11);
+        assertThat(pick(balancer, "k", 1)).as("no server is under half its weight").isSameAs(assigned);
+        FakeServer idle = assigned == c ? b : c;
         idle.connections(4);
         assertThat(pick(balancer, "k", 2)).isSameAs(idle);
-        home.connections(0);
+        assigned.connections(0);
         assertThat(pick(balancer, "k", 3)).isSameAs(idle);
     }
 
     @Test
-    void lblc_homeGone_keyGetsANewHome() {
+    void lblc_serverRemoved_keyIsReassigned() {
         Balancer<FakeServer> balancer = lblc(EXPIRE_MS);
-        FakeServer home = pick(balancer, "k", 0);
-        home.usable = false;
+        FakeServer assigned = pick(balancer, "k", 0);
+        assigned.usable = false;
         balancer.update(all);
         FakeServer next = pick(balancer, "k", 1);
-        assertThat(next).isNotSameAs(home);
-        home.usable = true;
+        assertThat(next).isNotSameAs(assigned);
+        assigned.usable = true;
         balancer.update(all);
         assertThat(pick(balancer, "k", 2)).isSameAs(next);
     }
 
     @Test
-    void lblc_unusedKey_isForgotten() {
+    void lblc_unusedKey_expires() {
         var balancer = new LocalityBalancer<FakeServer>(false, EXPIRE_MS);
         balancer.update(all);
         pick(balancer, "k", 0);
@@ -79,41 +79,41 @@ class LocalityBalancerTest {
     @Test
     void lblcr_overload_growsTheSetAndUsesAllOfIt() {
         Balancer<FakeServer> balancer = lblcr();
-        FakeServer home = pick(balancer, "k", 0);
-        home.connections(11);
+        FakeServer assigned = pick(balancer, "k", 0);
+        assigned.connections(11);
         FakeServer second = pick(balancer, "k", 1);
-        assertThat(second).isNotSameAs(home);
+        assertThat(second).isNotSameAs(assigned);
         Set<FakeServer> used = new HashSet<>();
         for (int i = 0; i < 40; i++) {
             FakeServer chosen = pick(balancer, "k", 2);
             chosen.connections++;
             used.add(chosen);
         }
-        assertThat(used).contains(home, second);
+        assertThat(used).contains(assigned, second);
     }
 
     @Test
-    void lblcr_quietDay_setGivesItsMostLoadedServerBack() {
+    void lblcr_dayWithoutGrowth_setDropsItsMostLoadedServer() {
         Balancer<FakeServer> balancer = lblcr();
-        FakeServer home = pick(balancer, "k", 0);
-        home.connections(11);
+        FakeServer assigned = pick(balancer, "k", 0);
+        assigned.connections(11);
         FakeServer second = pick(balancer, "k", 1);
-        home.connections(6);
+        assigned.connections(6);
         second.connections(3);
         long later = 1 + LocalityBalancer.SHRINK_AFTER_MS;
         assertThat(pick(balancer, "k", later)).isSameAs(second);
-        home.connections(0);
+        assigned.connections(0);
         assertThat(pick(balancer, "k", later + 1))
                 .as("the set has one server again")
                 .isSameAs(second);
     }
 
     @Test
-    void saturatedEverywhere_kept_orNothing() {
+    void allSaturated_keepsTheAssignedServerOrSelectsNone() {
         Balancer<FakeServer> balancer = lblc(EXPIRE_MS);
-        FakeServer home = pick(balancer, "k", 0);
+        FakeServer assigned = pick(balancer, "k", 0);
         all.forEach(server -> server.maxConnections(1).connections(1));
-        assertThat(pick(balancer, "k", 1)).isSameAs(home);
+        assertThat(pick(balancer, "k", 1)).isSameAs(assigned);
         assertThat(balancer.pick(Picks.keyed("unknown"))).isNull();
     }
 

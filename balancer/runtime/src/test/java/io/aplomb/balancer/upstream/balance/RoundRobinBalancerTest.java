@@ -74,7 +74,7 @@ class RoundRobinBalancerTest {
     }
 
     @Test
-    void saturatedServer_isPassedOverAndNotPaidBackLater() {
+    void saturatedServer_isSkippedWithoutLaterCompensation() {
         balancer.update(List.of(a, b, c));
         a.maxConnections(1).connections(1);
         assertThat(picks(balancer, 50)).doesNotContain("a");

@@ -114,8 +114,8 @@ public final class SmallNameServer implements AutoCloseable {
         int end = at + 5;
         List<Entry> known = zone.getOrDefault(name.toString(), List.of());
         List<Entry> found = known.stream().filter(entry -> entry.type() == type).toList();
-        ByteArrayOutputStream octets = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(octets);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
         out.write(question, 0, 2);
         out.writeShort(AUTHORITATIVE_ANSWER | (known.isEmpty() ? NXDOMAIN : 0));
         out.writeShort(1);
@@ -135,7 +135,7 @@ public final class SmallNameServer implements AutoCloseable {
             out.write(service.data(), 6, service.data().length - 6);
             out.write(new byte[] {0, TYPE_A, 0, 1, 0, 0, 0, 0, 0, 4, 127, 0, 0, 8});
         }
-        return octets.toByteArray();
+        return bytes.toByteArray();
     }
 
     @Override

@@ -10,36 +10,36 @@ class LiveFailuresTest {
     private final LiveFailures failures = new LiveFailures(new FailureLimit(2, 10_000));
 
     @Test
-    void failed_asOftenAsTheLimitSays_rests() {
+    void failed_upToTheLimit_suspendsTheServer() {
         failures.failed(1_000);
-        assertThat(failures.resting(1_000)).isFalse();
+        assertThat(failures.isSuspended(1_000)).isFalse();
 
         failures.failed(2_000);
 
-        assertThat(failures.resting(12_000)).isTrue();
-        assertThat(failures.resting(failures.restsUntilMs())).isFalse();
+        assertThat(failures.isSuspended(12_000)).isTrue();
+        assertThat(failures.isSuspended(failures.suspendedUntilMs())).isFalse();
     }
 
     @Test
-    void chosen_afterTheRest_isTheOnlyTrial() {
+    void chosen_afterTheSuspension_isTheOnlyTrial() {
         failures.failed(1_000);
         failures.failed(1_000);
 
         failures.chosen(12_000);
 
-        assertThat(failures.resting(12_000)).isTrue();
+        assertThat(failures.isSuspended(12_000)).isTrue();
         failures.succeeded();
-        assertThat(failures.resting(12_000)).isFalse();
+        assertThat(failures.isSuspended(12_000)).isFalse();
     }
 
     @Test
-    void succeeded_shortlyAfterAFailure_doesNotForgiveIt() {
+    void succeeded_shortlyAfterAFailure_doesNotResetTheCount() {
         failures.failed(1_000);
         failures.chosen(1_500);
         failures.succeeded();
 
         failures.failed(2_000);
 
-        assertThat(failures.resting(2_000)).isTrue();
+        assertThat(failures.isSuspended(2_000)).isTrue();
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The expected lines are those that HAProxy 2.6 logged in the same situations. */
 class ServerHealthTest {
 
-    private static final FarmCounts COUNTS = new FarmCounts(2, 0, 0, 0, 0);
+    private static final BackendCounts COUNTS = new BackendCounts(2, 0, 0, 0, 0);
     private static final CheckResult OK = new CheckResult(CheckStatus.L7_OK, 200, 1, "");
     private static final CheckResult ERROR = new CheckResult(CheckStatus.L7_STATUS, 500, 3, "Err");
     private static final CheckResult REFUSED =
@@ -30,7 +30,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void initState_saysWhatTheFirstChecksChange() {
+    void initState_determinesTheEffectOfTheFirstChecks() {
         ServerHealth down = new ServerHealth(starting(ServerCheck.Start.DOWN), 0);
         assertThat(down.statusText()).isEqualTo("DOWN 1/2");
         down.checkEnded(OK, 10);
@@ -150,7 +150,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void maintenanceLeftForDrain_saysBoth() {
+    void maintenanceLeftForDrain_logsBoth() {
         health.administer(AdminMode.FORCED_MAINT, true, 0);
         health.administer(AdminMode.FORCED_DRAIN, true, 1);
         assertThat(lines(health.administer(AdminMode.FORCED_MAINT, false, 2)))
@@ -184,37 +184,37 @@ class ServerHealthTest {
     void tracking_followsDownMaintenanceAndBack() {
         var follower = new ServerHealth(settings("b2", "t", true, 0, true), 0);
         health.checkEnded(OK, 0);
-        follower.follow(health.standing(), 0);
+        follower.follow(health.trackedState(), 0);
         assertThat(follower.statusText()).isEqualTo("UP");
         takeDown(health, 1);
-        assertThat(lines(follower.follow(health.standing(), 1)))
+        assertThat(lines(follower.follow(health.trackedState(), 1)))
                 .containsExactly(
                         "Backup Server b2/t is DOWN via be/s1. 2 active and 0 backup servers left."
                                 + " 0 sessions active, 0 requeued, 0 remaining in queue.");
         health.checkEnded(OK, 2);
         health.checkEnded(OK, 3);
-        assertThat(lines(follower.follow(health.standing(), 3)))
+        assertThat(lines(follower.follow(health.trackedState(), 3)))
                 .containsExactly(
                         "Backup Server b2/t is UP via be/s1. 2 active and 0 backup servers online."
                                 + " 0 sessions requeued, 0 total in queue.");
         health.administer(AdminMode.FORCED_MAINT, true, 4);
-        assertThat(lines(follower.follow(health.standing(), 4)).getFirst())
+        assertThat(lines(follower.follow(health.trackedState(), 4)).getFirst())
                 .startsWith("Backup Server b2/t is going DOWN for maintenance via be/s1. 2 active");
         assertThat(follower.statusText()).isEqualTo("MAINT (via be/s1)");
         health.administer(AdminMode.FORCED_MAINT, false, 5);
-        assertThat(lines(follower.follow(health.standing(), 5)))
+        assertThat(lines(follower.follow(health.trackedState(), 5)))
                 .containsExactly("Backup Server b2/t is UP/READY (leaving maintenance).");
-        assertThat(follower.follow(health.standing(), 6)).isEmpty();
+        assertThat(follower.follow(health.trackedState(), 6)).isEmpty();
     }
 
     @Test
-    void tracking_olderStanding_changesNothing() {
+    void tracking_olderSnapshot_changesNothing() {
         var follower = new ServerHealth(settings("b2", "t", true, 0, true), 0);
         takeDown(health, 0);
-        Standing down = health.standing();
+        TrackedState down = health.trackedState();
         health.checkEnded(OK, 1);
         health.checkEnded(OK, 2);
-        Standing up = health.standing();
+        TrackedState up = health.trackedState();
         follower.follow(up, 3);
         assertThat(follower.follow(down, 4)).isEmpty();
         assertThat(follower.usable()).isTrue();
@@ -258,7 +258,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void withoutLoggedChecks_theStateLineSaysWhy() {
+    void withoutLoggedChecks_stateLineIncludesTheReason() {
         var quiet = new ServerHealth(settings("be", "s1", false, 0, false), 0);
         List<String> lines = lines(quiet.checkEnded(REFUSED, 1));
         assertThat(lines)
@@ -306,7 +306,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void disabledCheck_countsForNothingAndShowsNoCheck() {
+    void disabledCheck_isIgnoredAndShowsNoCheck() {
         health.checkEnded(OK, 0);
         health.checkStarted();
         health.enableCheck(false);
@@ -320,7 +320,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void figures_inMaintenance_arePausedAtZero() {
+    void metrics_inMaintenance_arePausedAtZero() {
         health.checkEnded(OK, 0);
         health.maintain(1);
         assertThat(health.check().stateBits()).isEqualTo(14);
@@ -332,7 +332,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void figures_whileACheckRuns_knowNoResultYet() {
+    void metrics_whileACheckRuns_haveNoResultYet() {
         health.checkEnded(REFUSED, 0);
         health.checkStarted();
         assertThat(health.check().statusText()).isEqualTo("* L4CON");
@@ -342,7 +342,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void stateForServer_isAsManual42Says() {
+    void stateForServer_matchesTheManual() {
         assertThat(health.stateForServer()).isEqualTo("UP 1/3");
         health.checkEnded(OK, 0);
         assertThat(health.stateForServer()).isEqualTo("UP");
@@ -359,13 +359,13 @@ class ServerHealthTest {
     }
 
     @Test
-    void follower_atTheStart_standsAsItsLeaderWithoutAWord() {
+    void trackingServer_atStartup_adoptsTheTrackedStateSilently() {
         var follower = new ServerHealth(settings("b2", "t", false, 0, true), 0);
         health.maintain(0);
-        assertThat(lines(follower.beginAs(health.standing()))).isEmpty();
+        assertThat(lines(follower.initializeFrom(health.trackedState()))).isEmpty();
         assertThat(follower.statusText()).isEqualTo("MAINT (via be/s1)");
         health.ready(1);
-        assertThat(lines(follower.follow(health.standing(), 1)))
+        assertThat(lines(follower.follow(health.trackedState(), 1)))
                 .containsExactly("Server b2/t is UP/READY (leaving maintenance).");
         assertThat(follower.statusText()).isEqualTo("UP 1/3");
     }
@@ -373,7 +373,7 @@ class ServerHealthTest {
     @Test
     void forcedHealth_ofAFollower_isRefused() {
         var follower = new ServerHealth(settings("b2", "t", false, 0, true), 0);
-        follower.beginAs(health.standing());
+        follower.initializeFrom(health.trackedState());
         assertThat(follower.forceHealth(ServerState.STOPPED, 1)).isEmpty();
         assertThat(follower.up()).isTrue();
     }
@@ -391,8 +391,8 @@ class ServerHealthTest {
     }
 
     @Test
-    void lastActiveGone_lineSaysBackupsRun() {
-        assertThat(new FarmCounts(0, 1, 0, 0, 0).left())
+    void lastActiveServerDown_logsRunningOnBackup() {
+        assertThat(new BackendCounts(0, 1, 0, 0, 0).left())
                 .isEqualTo(
                         ". 0 active and 1 backup servers left. Running on backup. 0 sessions active,"
                                 + " 0 requeued, 0 remaining in queue.");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
-import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AfterEach;
@@ -36,12 +36,12 @@ class MirrorTest {
     private final Wire client = proxy.connect("f");
 
     @AfterEach
-    void everyPlaceIsGivenBack() throws Exception {
+    void assertAllSlotsReleased() throws Exception {
         try (real;
                 proxy) {
             client.close();
             shadow.close();
-            Patience.await(
+            Polling.await(
                     "no copy is left",
                     () -> proxy.backend("shadow").safeguards().copies().current() == 0,
                     () -> "");
@@ -50,14 +50,14 @@ class MirrorTest {
 
     private void awaitCount(Counter counter, long wanted) throws Exception {
         Counters counters = proxy.backend("shadow").counters();
-        Patience.await(
+        Polling.await(
                 counter + " " + wanted,
                 () -> counters.sum(counter) == wanted,
                 () -> "it is " + counters.sum(counter));
     }
 
     @Test
-    void request_withABodyInPieces_isCopiedWhole_andTheAnswerOnlyCounted() throws Exception {
+    void request_withAFragmentedBody_isCopiedWhole_andTheResponseOnlyCounted() throws Exception {
         client.send(CHUNKED + "2\r\nab\r\n");
         awaitCount(Counter.COPIES, 1);
         client.send("1\r\nc\r\n0\r\n\r\n").expect(OK);
@@ -71,7 +71,7 @@ class MirrorTest {
     }
 
     @Test
-    void mirror_thatNeverAnswers_holdsNoClientUp_andGetsNoMoreThanItsBound() throws Exception {
+    void mirror_thatNeverResponds_delaysNoClient_andStaysWithinItsLimit() throws Exception {
         for (int i = 0; i < 10; i++) {
             client.send(GET).expect(OK);
         }
@@ -107,7 +107,7 @@ class MirrorTest {
             assertThat(shadow.accept().readHead()).startsWith("GET /get ");
             caller.send(CHUNKED + "2\r\nab\r\n0\r\n\r\n").expect(OK);
             assertThat(shadow.accept().readMessage()).contains("\r\nab\r\n");
-            Patience.await(
+            Polling.await(
                     "both answers",
                     () -> front.backend("m").counters().sum(Counter.RESPONSES_2XX) == 2,
                     () -> "");

@@ -54,7 +54,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void probe_abandoned_leavesItsPlace() {
+    void probe_abandoned_freesItsSlot() {
         open();
         breaker.abandoned(breaker.admit(500));
         breaker.abandoned(breaker.admit(500));
@@ -62,7 +62,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void result_ofAnOldRequest_isNoProbe() {
+    void result_ofAnOldRequest_doesNotCountAsAProbe() {
         long old = breaker.admit(0);
         open();
         breaker.succeeded(breaker.admit(500), 500);

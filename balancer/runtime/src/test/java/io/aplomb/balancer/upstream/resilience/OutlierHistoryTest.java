@@ -28,7 +28,7 @@ class OutlierHistoryTest {
     }
 
     @Test
-    void ejections_inARow_doubleUpToTheLongest_andStartAgainAfterGoodConduct() {
+    void ejections_inARow_doubleUpToTheMaximum_andResetAfterAHealthyPeriod() {
         assertThat(history.eject(SETTINGS, 0)).isEqualTo(100);
         for (long lengthMs : new long[] {200, 400, 500, 500}) {
             assertThat(history.eject(SETTINGS, history.untilMs() + 499)).isEqualTo(lengthMs);
@@ -38,7 +38,7 @@ class OutlierHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"1,0,false", "2,0,true", "2,1,false", "8,2,true", "7,3,false"})
-    void room_forAnEjection_isTheShareButNeverTheLast(int serving, int ejected, boolean room) {
-        assertThat(OutlierHistory.hasRoom(SETTINGS, serving, ejected)).isEqualTo(room);
+    void mayEject_allowsTheConfiguredShareButNeverTheLastServer(int serving, int ejected, boolean allowed) {
+        assertThat(OutlierHistory.mayEject(SETTINGS, serving, ejected)).isEqualTo(allowed);
     }
 }

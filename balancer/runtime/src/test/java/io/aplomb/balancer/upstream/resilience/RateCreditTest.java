@@ -10,7 +10,7 @@ class RateCreditTest {
 
     @ParameterizedTest
     @CsvSource({"0,0,1,5", "0,512,1,10", "0,1024,1,3600", "0,65536,64,3600", "1000000000,1,1,133"})
-    void transfer_belowTheRate_endsWhateverItsStart(
+    void transfer_belowTheRate_endsDespiteAFastStart(
             int startBytes, int stepBytes, int everyS, int lastsS) {
         RateCredit credit = new RateCredit(1_024, 5_000);
         credit.transferred(startBytes);

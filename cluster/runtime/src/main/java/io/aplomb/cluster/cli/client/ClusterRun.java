@@ -4,7 +4,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.FileCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.cli.command.Programs;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
@@ -48,9 +48,9 @@ public final class ClusterRun {
     }
 
     /** Runs a command. @param program the program name, such as {@code pcs} or {@code crm_mon} @return the exit code */
-    public int run(String program, List<String> words) {
+    public int run(String program, List<String> arguments) {
         try {
-            return dispatch(program, new ArrayList<>(words));
+            return dispatch(program, new ArrayList<>(arguments));
         } catch (CommandFailure failure) {
             failure.lines().forEach(err::println);
             return failure.code();
@@ -63,28 +63,28 @@ public final class ClusterRun {
         }
     }
 
-    private int dispatch(String program, List<String> words)
+    private int dispatch(String program, List<String> arguments)
             throws CommandFailure, InterruptedException {
-        StateDirectory state = state(words);
-        Programs programs = Programs.withoutDaemon(agents);
-        Optional<String> file = programs.file(program, words, environment);
-        ProcessCaller caller = new ProcessCaller(request(program, words), in, out, err);
+        StateDirectory state = state(arguments);
+        ClusterPrograms programs = ClusterPrograms.withoutDaemon(agents);
+        Optional<String> file = programs.file(program, arguments, environment);
+        ProcessCaller caller = new ProcessCaller(request(program, arguments), in, out, err);
         if (file.isPresent()) {
-            return here(programs, caller, words, file.get());
+            return runLocally(programs, caller, arguments, file.get());
         }
         try {
-            return AdminClient.carryOut(state.socket(), caller);
-        } catch (AdminClient.NobodyThereException nobody) {
-            if (Programs.needsNoCluster(program, words)) {
-                return here(programs, caller, words, "/dev/null");
+            return AdminClient.execute(state.socket(), caller);
+        } catch (AdminClient.NotListeningException notListening) {
+            if (ClusterPrograms.needsNoCluster(program, arguments)) {
+                return runLocally(programs, caller, arguments, "/dev/null");
             }
             throw CommandFailure.because(
                     "no daemon runs here: cluster is not currently running on this node",
                     "  start it: systemctl start aplomb-cluster, or: aplomb daemon"
                             + option(state)
                             + " &");
-        } catch (IOException cut) {
-            throw CommandFailure.because(String.valueOf(cut.getMessage()));
+        } catch (IOException disconnected) {
+            throw CommandFailure.because(String.valueOf(disconnected.getMessage()));
         }
     }
 
@@ -94,36 +94,36 @@ public final class ClusterRun {
                 : " " + StateDirectory.OPTION + " " + state.path();
     }
 
-    private int here(Programs programs, ProcessCaller caller, List<String> words, String file)
+    private int runLocally(ClusterPrograms programs, ProcessCaller caller, List<String> arguments, String file)
             throws InterruptedException {
-        return Tool.carryOut(
-                programs.find(caller.request().words().getFirst()),
-                new ToolCall(caller, words, new FileCluster(caller, file)));
+        return Tool.execute(
+                programs.find(caller.request().arguments().getFirst()),
+                new ToolCall(caller, arguments, new FileCluster(caller, file)));
     }
 
     /** Removes {@code --state} from the arguments and returns the state directory. */
-    private StateDirectory state(List<String> words) throws CommandFailure {
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (word.startsWith(StateDirectory.OPTION + "=")) {
-                words.remove(i);
-                return StateDirectory.at(word.substring(StateDirectory.OPTION.length() + 1));
+    private StateDirectory state(List<String> arguments) throws CommandFailure {
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (argument.startsWith(StateDirectory.OPTION + "=")) {
+                arguments.remove(i);
+                return StateDirectory.at(argument.substring(StateDirectory.OPTION.length() + 1));
             }
-            if (word.equals(StateDirectory.OPTION)) {
-                if (i + 1 == words.size()) {
+            if (argument.equals(StateDirectory.OPTION)) {
+                if (i + 1 == arguments.size()) {
                     throw CommandFailure.because("--state requires a directory");
                 }
-                words.remove(i);
-                return StateDirectory.at(words.remove(i));
+                arguments.remove(i);
+                return StateDirectory.at(arguments.remove(i));
             }
         }
         return StateDirectory.of(environment);
     }
 
-    private AdminRequest request(String program, List<String> words) {
+    private AdminRequest request(String program, List<String> arguments) {
         List<String> all = new ArrayList<>();
         all.add(program);
-        all.addAll(words);
+        all.addAll(arguments);
         Map<String, String> passed = new LinkedHashMap<>();
         environment.forEach(
                 (name, value) -> {

@@ -65,24 +65,24 @@ final class ProcessCaller implements Caller {
         }
         try {
             Path directory = target.getParent();
-            Path fresh =
+            Path temporary =
                     Files.createTempFile(
                             directory == null ? Path.of("/") : directory, ".aplomb", ".new");
             try {
-                Files.write(fresh, content);
+                Files.write(temporary, content);
                 Files.setPosixFilePermissions(
-                        fresh,
+                        temporary,
                         Files.exists(target)
                                 ? Files.getPosixFilePermissions(target)
                                 : PosixFilePermissions.fromString("rw-r--r--"));
                 Path _ =
                         Files.move(
-                                fresh,
+                                temporary,
                                 target,
                                 StandardCopyOption.ATOMIC_MOVE,
                                 StandardCopyOption.REPLACE_EXISTING);
             } finally {
-                boolean _ = Files.deleteIfExists(fresh);
+                boolean _ = Files.deleteIfExists(temporary);
             }
         } catch (FileSystemException refused) {
             throw new IOException(reason(refused), refused);

@@ -25,7 +25,7 @@ final class RawTerminal {
         RawTerminal terminal = open;
         if (terminal == null) {
             terminal = new RawTerminal();
-            terminal.begin(in);
+            terminal.enterRawMode(in);
             open = terminal;
         }
         try {
@@ -36,7 +36,7 @@ final class RawTerminal {
         }
     }
 
-    private void begin(InputStream in) throws IOException {
+    private void enterRawMode(InputStream in) throws IOException {
         stty("-icanon", "-echo", "min", "1");
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -54,8 +54,8 @@ final class RawTerminal {
 
     private void read(InputStream in) {
         try {
-            for (int octet = in.read(); octet >= 0; octet = in.read()) {
-                boolean _ = keys.offer((char) octet);
+            for (int b = in.read(); b >= 0; b = in.read()) {
+                boolean _ = keys.offer((char) b);
             }
         } catch (IOException gone) {
             boolean _ = keys.offer('q');
@@ -69,12 +69,12 @@ final class RawTerminal {
                     new ProcessBuilder("stty", "size")
                             .redirectInput(ProcessBuilder.Redirect.INHERIT)
                             .start();
-            String said = new String(stty.getInputStream().readAllBytes(), UTF_8).strip();
-            if (said.matches("[1-9][0-9]{0,3} [1-9][0-9]{0,3}")) {
-                int blank = said.indexOf(' ');
+            String output = new String(stty.getInputStream().readAllBytes(), UTF_8).strip();
+            if (output.matches("[1-9][0-9]{0,3} [1-9][0-9]{0,3}")) {
+                int blank = output.indexOf(' ');
                 return new int[] {
-                    Integer.parseInt(said.substring(0, blank)),
-                    Integer.parseInt(said.substring(blank + 1))
+                    Integer.parseInt(output.substring(0, blank)),
+                    Integer.parseInt(output.substring(blank + 1))
                 };
             }
         } catch (IOException missing) {
@@ -83,10 +83,10 @@ final class RawTerminal {
         return new int[] {24, 80};
     }
 
-    private static void stty(String... words) throws IOException {
-        String[] command = new String[words.length + 1];
+    private static void stty(String... arguments) throws IOException {
+        String[] command = new String[arguments.length + 1];
         command[0] = "stty";
-        System.arraycopy(words, 0, command, 1, words.length);
+        System.arraycopy(arguments, 0, command, 1, arguments.length);
         try {
             int _ =
                     new ProcessBuilder(command)

@@ -6,8 +6,8 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.ExitCodes;
-import io.aplomb.cluster.node.AgentCall;
-import io.aplomb.cluster.node.AgentRun;
+import io.aplomb.cluster.node.AgentDebugRequest;
+import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.pcs.RuntimeRequest;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -17,19 +17,19 @@ import java.util.Map;
 
 /** Executes {@code resource debug-start} and related commands, which run an agent on this node and show its output. */
 final class AgentActions {
-    private static final Duration LIMIT = Duration.ofSeconds(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private AgentActions() {}
 
-    static void run(RuntimeRequest.RunAction order, Element cib, OffsetDateTime now, ToolCall call)
+    static void run(RuntimeRequest.RunAction request, Element cib, OffsetDateTime now, ToolCall call)
             throws CommandFailure, InterruptedException {
         Element primitive =
-                find(cib.childOrEmpty("configuration").childOrEmpty("resources"), order.resource());
+                find(cib.childOrEmpty("configuration").childOrEmpty("resources"), request.resource());
         if (!primitive.is("primitive")) {
             throw CommandFailure.because(
                     "unable to debug-%s a %s, try the %s's resource: %s"
                             .formatted(
-                                    order.action(),
+                                    request.action(),
                                     primitive.name(),
                                     primitive.name(),
                                     String.join(
@@ -38,45 +38,45 @@ final class AgentActions {
                                                     .map(Element::id)
                                                     .toList())));
         }
-        Places places = Places.of(cib, now, order.resource());
-        boolean starts = order.action().equals("start") || order.action().equals("promote");
-        if (starts && !places.isEmpty() && !order.force()) {
+        ResourceLocations locations = ResourceLocations.of(cib, now, request.resource());
+        boolean starts = request.action().equals("start") || request.action().equals("promote");
+        if (starts && !locations.isEmpty() && !request.force()) {
             throw CommandFailure.because(
-                    places.text(order.resource()) + ", use --force to override");
+                    locations.text(request.resource()) + ", use --force to override");
         }
-        AgentRun run =
+        AgentDebugResult run =
                 LiveCluster.await(
                         call.cluster()
                                 .node()
                                 .debug(
-                                        new AgentCall(
-                                                order.resource(),
+                                        new AgentDebugRequest(
+                                                request.resource(),
                                                 agent(primitive),
-                                                order.action(),
+                                                request.action(),
                                                 parameters(primitive),
-                                                LIMIT,
-                                                order.verbose())));
+                                                TIMEOUT,
+                                                request.verbose())));
         StringBuilder text = new StringBuilder();
         text.append(
                 "Operation force-%s for %s (%s) returned: '%s' (%d)%s%n"
                         .formatted(
-                                order.action(),
-                                order.resource(),
+                                request.action(),
+                                request.resource(),
                                 agent(primitive),
-                                run.timedOut() ? "timed out" : ExitCodes.meaning(run.rc()),
+                                run.timedOut() ? "timed out" : ExitCodes.describe(run.rc()),
                                 run.rc(),
                                 run.exitReason().isEmpty() ? "" : ": " + run.exitReason()));
         quoted(text, "stdout", run.output());
         quoted(text, "stderr", run.errors());
         call.print(text.toString());
-        boolean expected = run.rc() == 0 || (order.action().equals("monitor") && run.rc() == 8);
+        boolean expected = run.rc() == 0 || (request.action().equals("monitor") && run.rc() == 8);
         if (!expected) {
             throw new CommandFailure(run.rc() == 0 ? 1 : run.rc(), List.of());
         }
     }
 
-    private static void quoted(StringBuilder text, String stream, String said) {
-        said.lines()
+    private static void quoted(StringBuilder text, String stream, String output) {
+        output.lines()
                 .forEach(
                         line ->
                                 text.append(" >  ")

@@ -16,17 +16,17 @@ public final class AttributeTools {
     /** Pacemaker's exit code for a missing object (CRM_EX_NOSUCH). */
     private static final int NO_SUCH = 105;
 
-    private static final int MAX_TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
     private static final String OPTIONS = "cib-bootstrap-options";
 
     private AttributeTools() {}
 
     /** Runs {@code crm_attribute}. */
     public static int attribute(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "crm_attribute",
-                        call.words(),
+                        call.arguments(),
                         "n:name=",
                         "v:update=",
                         "D:delete",
@@ -64,21 +64,21 @@ public final class AttributeTools {
                 options.value("node")
                         .or(() -> options.value("uname"))
                         .orElse(call.cluster().isLive() ? call.cluster().node().self() : "");
-        boolean passing =
+        boolean isTransient =
                 promotion.isPresent()
                         || "reboot".equals(options.value("lifetime").orElse(""))
                         || "status".equals(options.value("type").orElse(""));
-        return passing
+        return isTransient
                 ? transientAttribute(call, options, node, name)
-                : lasting(call, options, node, name);
+                : permanentAttribute(call, options, node, name);
     }
 
     /** Runs {@code crm_master}, which manages the promotion score of the calling agent's resource. */
     public static int master(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "crm_master",
-                        call.words(),
+                        call.arguments(),
                         "v:update=",
                         "D:delete",
                         "G:query",
@@ -100,10 +100,10 @@ public final class AttributeTools {
 
     /** Runs {@code attrd_updater}. */
     public static int updater(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "attrd_updater",
-                        call.words(),
+                        call.arguments(),
                         "n:name=",
                         "U:update=",
                         "v:update-old=",
@@ -153,7 +153,7 @@ public final class AttributeTools {
                 call.cluster().node(), new Command.SetAttribute(node, name, value.orElse(null)));
     }
 
-    private static int transientAttribute(ToolCall call, Options options, String node, String name)
+    private static int transientAttribute(ToolCall call, GetoptOptions options, String node, String name)
             throws CommandFailure, InterruptedException {
         if (options.has("delete") || options.has("update")) {
             set(
@@ -163,11 +163,11 @@ public final class AttributeTools {
                     options.has("delete") ? Optional.empty() : options.value("update"));
             return 0;
         }
-        return tell(call, options, "status", name, transientValue(call, node, name));
+        return printValue(call, options, "status", name, transientValue(call, node, name));
     }
 
-    private static int tell(
-            ToolCall call, Options options, String scope, String name, Optional<String> found)
+    private static int printValue(
+            ToolCall call, GetoptOptions options, String scope, String name, Optional<String> found)
             throws CommandFailure {
         String value =
                 found.or(() -> options.value("default")).orElseThrow(AttributeTools::missing);
@@ -198,16 +198,16 @@ public final class AttributeTools {
                 .findFirst();
     }
 
-    private static int property(ToolCall call, Options options, String name)
+    private static int property(ToolCall call, GetoptOptions options, String name)
             throws CommandFailure, InterruptedException {
         Element settings =
                 call.cluster().cib().childOrEmpty("configuration").childOrEmpty("crm_config");
         if (!options.has("delete") && !options.has("update")) {
-            return tell(call, options, "crm_config", name, value(settings, name));
+            return printValue(call, options, "crm_config", name, value(settings, name));
         }
         change(
                 call,
-                "crm_attribute " + String.join(" ", call.words()),
+                "crm_attribute " + String.join(" ", call.arguments()),
                 configuration ->
                         configuration.withChanged(
                                 child -> child.is("crm_config"),
@@ -224,7 +224,7 @@ public final class AttributeTools {
         return 0;
     }
 
-    private static int lasting(ToolCall call, Options options, String node, String name)
+    private static int permanentAttribute(ToolCall call, GetoptOptions options, String node, String name)
             throws CommandFailure, InterruptedException {
         Element nodes = call.cluster().cib().childOrEmpty("configuration").childOrEmpty("nodes");
         Element found =
@@ -234,11 +234,11 @@ public final class AttributeTools {
                         .orElseThrow(
                                 () -> CommandFailure.because("there is no node '" + node + "'"));
         if (!options.has("delete") && !options.has("update")) {
-            return tell(call, options, "nodes", name, value(found, name));
+            return printValue(call, options, "nodes", name, value(found, name));
         }
         change(
                 call,
-                "crm_attribute " + String.join(" ", call.words()),
+                "crm_attribute " + String.join(" ", call.arguments()),
                 configuration ->
                         configuration.withChanged(
                                 child -> child.is("nodes"),
@@ -281,13 +281,13 @@ public final class AttributeTools {
 
     private static void change(ToolCall call, String comment, UnaryOperator<Element> change)
             throws CommandFailure, InterruptedException {
-        for (int i = 0; i < MAX_TRIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
             Element base = call.cluster().cib();
             Element configuration = change.apply(base.childOrEmpty("configuration"));
             Element changed =
                     base.withChanged(
                             child -> child.is("configuration"), configuration, _ -> configuration);
-            if (call.cluster().store(base, changed, comment) == ClusterAccess.Stored.DONE) {
+            if (call.cluster().store(base, changed, comment) == ClusterAccess.StoreResult.DONE) {
                 return;
             }
         }

@@ -7,7 +7,7 @@ import java.util.Set;
 /** Names and descriptions of the cluster commands, for help and completion. Every start of the program uses this class, so it must not load other cluster classes. */
 public final class ClusterUsage {
     /** The pcs subcommands, which are also accepted without the {@code pcs} prefix. */
-    private static final Map<String, String> PCS_WORDS =
+    private static final Map<String, String> PCS_SUBCOMMANDS =
             Map.ofEntries(
                     Map.entry("acl", "Access control lists, as in pcs."),
                     Map.entry("alert", "Alerts about cluster events and their recipients."),
@@ -45,8 +45,8 @@ public final class ClusterUsage {
     private ClusterUsage() {}
 
     /** Returns the pcs subcommands. */
-    public static Set<String> pcsWords() {
-        return PCS_WORDS.keySet();
+    public static Set<String> pcsSubcommands() {
+        return PCS_SUBCOMMANDS.keySet();
     }
 
     /** Returns the names of the standalone programs. */
@@ -55,12 +55,12 @@ public final class ClusterUsage {
     }
 
     /** Returns the one-line description of a command. */
-    public static String about(String word) {
-        return PCS_WORDS.getOrDefault(word, PROGRAMS.getOrDefault(word, ""));
+    public static String description(String command) {
+        return PCS_SUBCOMMANDS.getOrDefault(command, PROGRAMS.getOrDefault(command, ""));
     }
 
     /** Returns whether a command is omitted from the command list, because it is meant for scripts and agents. */
-    public static boolean isHidden(String word) {
-        return PROGRAMS.containsKey(word) && !List.of("top").contains(word);
+    public static boolean isHidden(String command) {
+        return PROGRAMS.containsKey(command) && !List.of("top").contains(command);
     }
 }

@@ -15,8 +15,8 @@ public final class CorosyncTools {
 
     /** Runs {@code corosync-cfgtool -s}, which shows the links of this node. */
     public static int cfgtool(ToolCall call) throws CommandFailure {
-        Options _ =
-                Options.parse("corosync-cfgtool", call.words(), "s:status", "b:brief", "n:nodes");
+        GetoptOptions _ =
+                GetoptOptions.parse("corosync-cfgtool", call.arguments(), "s:status", "b:brief", "n:nodes");
         NodeView view = call.cluster().node().view();
         List<Member> members = call.cluster().node().state().membership().members();
         Member self = self(view, members);
@@ -59,7 +59,7 @@ public final class CorosyncTools {
 
     /** Runs {@code corosync-cmapctl}, which shows the members as keys and values. An argument is a key prefix. */
     public static int cmapctl(ToolCall call) throws CommandFailure {
-        Options options = Options.parse("corosync-cmapctl", call.words(), "b:binary", "g:get=");
+        GetoptOptions options = GetoptOptions.parse("corosync-cmapctl", call.arguments(), "b:binary", "g:get=");
         NodeView view = call.cluster().node().view();
         ClusterState state = call.cluster().node().state();
         TreeMap<String, String> keys = new TreeMap<>();
@@ -88,18 +88,18 @@ public final class CorosyncTools {
         keys.put("totem.interface.0.transport", "(str) = tls");
         keys.put("quorum.provider", "(str) = aplomb_raft");
         keys.put("quorum.expected_votes", "(u32) = " + state.membership().voters());
-        String begin =
+        String prefix =
                 options.value("get")
-                        .orElse(options.words().isEmpty() ? "" : options.words().getFirst());
+                        .orElse(options.operands().isEmpty() ? "" : options.operands().getFirst());
         StringBuilder text = new StringBuilder();
         keys.forEach(
                 (key, value) -> {
-                    if (key.startsWith(begin)) {
+                    if (key.startsWith(prefix)) {
                         text.append(key).append(' ').append(value).append('\n');
                     }
                 });
         if (text.isEmpty()) {
-            throw CommandFailure.because("Can't get key " + begin + ". Error CS_ERR_NOT_EXIST");
+            throw CommandFailure.because("Can't get key " + prefix + ". Error CS_ERR_NOT_EXIST");
         }
         call.print(text.toString());
         return 0;

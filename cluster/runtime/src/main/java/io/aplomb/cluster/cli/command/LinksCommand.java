@@ -71,14 +71,14 @@ public final class LinksCommand {
             return 1;
         }
         try {
-            return make(Path.of(command.matchedPositionalValue(0, ".")), Path.of(launcher));
+            return createLinks(Path.of(command.matchedPositionalValue(0, ".")), Path.of(launcher));
         } catch (IOException | InvalidPathException refused) {
             err.println("Error: " + refused.getMessage());
             return 1;
         }
     }
 
-    int make(Path directory, Path launcher) throws IOException {
+    int createLinks(Path directory, Path launcher) throws IOException {
         Path _ = Files.createDirectories(directory);
         int code = 0;
         for (String name : NAMES) {

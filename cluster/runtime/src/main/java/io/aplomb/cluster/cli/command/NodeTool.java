@@ -13,10 +13,10 @@ public final class NodeTool {
 
     /** Runs the program. */
     public static int run(ToolCall call) throws CommandFailure {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "crm_node",
-                        call.words(),
+                        call.arguments(),
                         "n:name",
                         "N:name-for-id=",
                         "i:cluster-id",

@@ -6,7 +6,7 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.schedule.Picture;
+import io.aplomb.cluster.schedule.ClusterStatus;
 import io.aplomb.cluster.schedule.StatusReport;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
@@ -31,10 +31,10 @@ public final class ResourceTool {
 
     /** Runs {@code crm_resource}. */
     public int resource(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "crm_resource",
-                        call.words(),
+                        call.arguments(),
                         "r:resource=",
                         "W:locate",
                         "L:list",
@@ -52,7 +52,7 @@ public final class ResourceTool {
                         "Q:quiet",
                         "V:verbose");
         if (options.has("wait")) {
-            Waiting.untilIdle(call.cluster().node(), 0);
+            ClusterWait.untilIdle(call.cluster().node(), 0);
             return 0;
         }
         if (options.has("cleanup") || options.has("refresh")) {
@@ -66,18 +66,18 @@ public final class ResourceTool {
                             options.has("refresh")));
             return 0;
         }
-        return tell(call, options);
+        return show(call, options);
     }
 
-    private int tell(ToolCall call, Options options) throws CommandFailure, InterruptedException {
+    private int show(ToolCall call, GetoptOptions options) throws CommandFailure, InterruptedException {
         Element cib = call.cluster().cib();
         if (options.has("list")) {
             call.print(
                     StatusReport.of(cib, now())
-                            .resources(new StatusReport.Shown(true, false, false)));
+                            .resources(new StatusReport.DisplayOptions(true, false, false)));
             return 0;
         }
-        List<Picture.Copy> copies = Picture.of(cib, now()).copies();
+        List<ClusterStatus.ResourceInstance> copies = ClusterStatus.of(cib, now()).instances();
         if (options.has("list-raw")) {
             copies.forEach(copy -> call.print(copy.id() + "\n"));
             return 0;
@@ -117,11 +117,11 @@ public final class ResourceTool {
                 NO_SUCH, List.of("crm_resource: there is no '%s'".formatted(what)));
     }
 
-    private static int locate(ToolCall call, List<Picture.Copy> copies, String resource)
+    private static int locate(ToolCall call, List<ClusterStatus.ResourceInstance> copies, String resource)
             throws CommandFailure {
         boolean known = false;
         boolean running = false;
-        for (Picture.Copy copy : copies) {
+        for (ClusterStatus.ResourceInstance copy : copies) {
             if (copy.resource().equals(resource)
                     || copy.id().equals(resource)
                     || copy.cloneSet().orElse("").equals(resource)) {
@@ -160,9 +160,9 @@ public final class ResourceTool {
 
     /** Runs {@code cibadmin --query}. */
     public static int query(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
-                        "cibadmin", call.words(), "Q:query", "o:scope=", "l:local", "V:verbose");
+        GetoptOptions options =
+                GetoptOptions.parse(
+                        "cibadmin", call.arguments(), "Q:query", "o:scope=", "l:local", "V:verbose");
         if (!options.has("query")) {
             throw new CommandFailure(
                     64,

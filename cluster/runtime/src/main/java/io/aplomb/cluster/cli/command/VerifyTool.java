@@ -19,7 +19,7 @@ import java.util.Optional;
 /** The program {@code crm_verify}, which checks a configuration for errors. */
 public final class VerifyTool implements Tool {
     /** sysexits(3): EX_CONFIG. */
-    private static final int BAD = 78;
+    private static final int EX_CONFIG = 78;
 
     private final InstantSource clock;
 
@@ -30,10 +30,10 @@ public final class VerifyTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        Options options =
-                Options.parse(
+        GetoptOptions options =
+                GetoptOptions.parse(
                         "crm_verify",
-                        call.words(),
+                        call.arguments(),
                         "L:live-check",
                         "x:xml-file=",
                         "X:xml-text=",
@@ -54,18 +54,18 @@ public final class VerifyTool implements Tool {
         if (!options.has("quiet")) {
             call.warn(lines);
         }
-        return BAD;
+        return EX_CONFIG;
     }
 
-    private static String name(Options options) {
+    private static String name(GetoptOptions options) {
         return options.value("xml-file").orElse("cib");
     }
 
-    private static String text(Options options, ToolCall call)
+    private static String text(GetoptOptions options, ToolCall call)
             throws CommandFailure, InterruptedException {
-        Optional<String> given = options.value("xml-text");
-        if (given.isPresent()) {
-            return given.get();
+        Optional<String> inline = options.value("xml-text");
+        if (inline.isPresent()) {
+            return inline.get();
         }
         if (options.has("xml-file") || options.has("xml-pipe")) {
             return FileCluster.readText(call.caller(), options.value("xml-file").orElse("-"));

@@ -2,7 +2,7 @@ package io.aplomb.cluster.cli.simulate;
 
 import io.aplomb.cluster.explain.Explanation;
 import io.aplomb.cluster.explain.Language;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.MessageLanguage;
 import java.io.ByteArrayInputStream;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -26,16 +26,16 @@ public final class ExplainCommand {
 
     private final PrintStream out;
     private final PrintStream err;
-    private final LiveBase live;
+    private final LiveCibSource live;
 
     /** Source of the CIB of the cluster that this machine belongs to. */
-    public interface LiveBase {
+    public interface LiveCibSource {
         /** Returns the CIB as XML, or empty after printing why it is unavailable. */
         Optional<byte[]> read();
     }
 
     /** Creates the command. @param live the source of the CIB if no file is given */
-    public ExplainCommand(PrintStream out, PrintStream err, LiveBase live) {
+    public ExplainCommand(PrintStream out, PrintStream err, LiveCibSource live) {
         this.out = out;
         this.err = err;
         this.live = live;
@@ -65,13 +65,13 @@ public final class ExplainCommand {
         command.addOption(
                 text(TIME, "TIME", "--set-datetime", "Evaluate as of this ISO 8601 time.")
                         .build());
-        command.addOption(SpokenLanguage.option());
+        command.addOption(MessageLanguage.option());
         return command;
     }
 
     private static OptionSpec.Builder text(
-            String letter, String label, String word, String description) {
-        return OptionSpec.builder(letter, word)
+            String letter, String label, String longName, String description) {
+        return OptionSpec.builder(letter, longName)
                 .type(String.class)
                 .arity("1")
                 .paramLabel(label)
@@ -81,42 +81,42 @@ public final class ExplainCommand {
     /** Prints the explanation. Returns 1 if the state or the name is invalid. */
     public int run(ParseResult command) {
         try {
-            Optional<byte[]> base = Optional.empty();
+            Optional<byte[]> cib = Optional.empty();
             if (command.matchedOptionValue(FILE, "").isEmpty()) {
-                base = live.read();
-                if (base.isEmpty()) {
+                cib = live.read();
+                if (cib.isEmpty()) {
                     return FAILED;
                 }
             }
-            Simulator.State state = state(command, base);
+            Simulator.State state = state(command, cib);
             String name = command.matchedPositionalValue(0, "");
-            Optional<String> told =
+            Optional<String> explanation =
                     Explanation.of(state.cib(), state.time().now(), name, language(command));
-            if (told.isEmpty()) {
+            if (explanation.isEmpty()) {
                 return failed("there is no resource or node '" + name + "' in this state");
             }
-            out.print(told.get());
+            out.print(explanation.get());
             out.flush();
             return OK;
-        } catch (SimulateArguments.BadWords | Simulator.Refused refused) {
+        } catch (SimulateArguments.UsageException | Simulator.SimulationException refused) {
             return failed(String.valueOf(refused.getMessage()));
         }
     }
 
-    private static Simulator.State state(ParseResult command, Optional<byte[]> base)
-            throws SimulateArguments.BadWords, Simulator.Refused {
-        List<String> words = new ArrayList<>();
-        base.ifPresent(_ -> words.add("-p"));
-        for (String option : List.of(FILE, TIME, SpokenLanguage.OPTION)) {
+    private static Simulator.State state(ParseResult command, Optional<byte[]> cib)
+            throws SimulateArguments.UsageException, Simulator.SimulationException {
+        List<String> arguments = new ArrayList<>();
+        cib.ifPresent(_ -> arguments.add("-p"));
+        for (String option : List.of(FILE, TIME, MessageLanguage.OPTION)) {
             String value = command.matchedOptionValue(option, "");
             if (!value.isEmpty()) {
-                words.add(option);
-                words.add(value);
+                arguments.add(option);
+                arguments.add(value);
             }
         }
         return new Simulator(
-                        new ByteArrayInputStream(base.orElseGet(() -> new byte[0])), Instant::now)
-                .read(SimulateArguments.parse(words));
+                        new ByteArrayInputStream(cib.orElseGet(() -> new byte[0])), Instant::now)
+                .read(SimulateArguments.parse(arguments));
     }
 
     private int failed(String message) {
@@ -126,7 +126,7 @@ public final class ExplainCommand {
     }
 
     private static Language language(ParseResult command) {
-        Optional<String> asked = SpokenLanguage.asked(command);
-        return SpokenLanguage.isFrench(asked, System.getenv()) ? Language.FRENCH : Language.ENGLISH;
+        Optional<String> requested = MessageLanguage.requested(command);
+        return MessageLanguage.isFrench(requested, System.getenv()) ? Language.FRENCH : Language.ENGLISH;
     }
 }

@@ -11,20 +11,20 @@ final class PlanTable {
     /** Maximum cell width. Longer lists wrap to the next line. */
     private static final int MAX_CELL_CHARS = 36;
 
-    private final PlanWords words;
+    private final PlanMessages messages;
 
-    private PlanTable(PlanWords words) {
-        this.words = words;
+    private PlanTable(PlanMessages messages) {
+        this.messages = messages;
     }
 
     static String of(LossPlan.Plan plan, boolean french) {
-        return new PlanTable(french ? PlanWords.FRENCH : PlanWords.ENGLISH).text(plan);
+        return new PlanTable(french ? PlanMessages.FRENCH : PlanMessages.ENGLISH).text(plan);
     }
 
     private String text(LossPlan.Plan plan) {
         List<List<List<String>>> rows = new ArrayList<>();
         List<List<String>> titles = new ArrayList<>();
-        words.titles().forEach(title -> titles.add(List.of(title)));
+        messages.titles().forEach(title -> titles.add(List.of(title)));
         rows.add(titles);
         plan.losses().forEach(loss -> rows.add(row(loss)));
         int[] widths = new int[titles.size()];
@@ -44,28 +44,28 @@ final class PlanTable {
         append(rule, widths, text);
         rows.subList(1, rows.size()).forEach(row -> append(row, widths, text));
         text.append('\n').append(summary(plan)).append('\n');
-        words.notes(plan.byUtilization()).forEach(note -> text.append(note).append('\n'));
+        messages.notes(plan.byUtilization()).forEach(note -> text.append(note).append('\n'));
         return text.toString();
     }
 
     private String summary(LossPlan.Plan plan) {
         long harmless = plan.losses().stream().filter(LossPlan.Loss::isHarmless).count();
-        return words.summary().formatted(harmless, plan.losses().size());
+        return messages.summary().formatted(harmless, plan.losses().size());
     }
 
     private List<List<String>> row(LossPlan.Loss loss) {
         List<String> overloads = loss.overloads().stream().map(this::overload).toList();
         return List.of(
                 List.of(String.join(" + ", loss.lost())),
-                List.of(loss.quorumLost() ? words.lost() : words.kept()),
-                List.of(words.fencing(loss.fencing())),
+                List.of(loss.quorumLost() ? messages.lost() : messages.kept()),
+                List.of(messages.fencing(loss.fencing())),
                 cell(loss.stopped()),
                 cell(overloads),
                 cell(loss.twice()));
     }
 
     private String overload(LossPlan.Overload overload) {
-        String kind = overload.kind().isEmpty() ? words.resources() : overload.kind();
+        String kind = overload.kind().isEmpty() ? messages.resources() : overload.kind();
         return "%s: %s %d > %d".formatted(overload.node(), kind, overload.used(), overload.limit());
     }
 

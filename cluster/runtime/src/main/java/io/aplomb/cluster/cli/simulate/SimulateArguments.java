@@ -1,7 +1,7 @@
 package io.aplomb.cluster.cli.simulate;
 
 import io.aplomb.base.Suggestions;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.MessageLanguage;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -9,103 +9,103 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Parsed arguments of one simulation, in the syntax of {@code crm_simulate}. Short options may be combined ({@code -Sx cib.xml}), and a value may be attached ({@code -xcib.xml}, {@code --xml-file=cib.xml}). As in {@code crm_simulate}, arguments without a leading dash are ignored. */
-record SimulateArguments(Map<SimulateOption, List<String>> given) {
+record SimulateArguments(Map<SimulateOption, List<String>> options) {
 
     /** Thrown for invalid arguments. The message names the argument and the reason. */
-    static final class BadWords extends Exception {
+    static final class UsageException extends Exception {
         private static final long serialVersionUID = 1;
 
-        BadWords(String message) {
+        UsageException(String message) {
             super(message);
         }
     }
 
-    static SimulateArguments parse(List<String> words) throws BadWords {
-        Map<SimulateOption, List<String>> given = new EnumMap<>(SimulateOption.class);
+    static SimulateArguments parse(List<String> arguments) throws UsageException {
+        Map<SimulateOption, List<String>> options = new EnumMap<>(SimulateOption.class);
         int next = 0;
-        while (next < words.size()) {
-            String word = words.get(next++);
-            if (word.startsWith("--")) {
-                next = longWord(word, words, next, given);
-            } else if (word.startsWith("-") && word.length() > 1) {
-                next = letters(word, words, next, given);
+        while (next < arguments.size()) {
+            String argument = arguments.get(next++);
+            if (argument.startsWith("--")) {
+                next = parseLongOption(argument, arguments, next, options);
+            } else if (argument.startsWith("-") && argument.length() > 1) {
+                next = parseShortOptions(argument, arguments, next, options);
             }
         }
-        return new SimulateArguments(given);
+        return new SimulateArguments(options);
     }
 
-    private static int longWord(
-            String word, List<String> words, int next, Map<SimulateOption, List<String>> given)
-            throws BadWords {
-        int equals = word.indexOf('=');
-        String name = equals < 0 ? word : word.substring(0, equals);
-        SimulateOption option = SimulateOption.ofWord(name).orElseThrow(() -> unknown(name));
+    private static int parseLongOption(
+            String argument, List<String> arguments, int next, Map<SimulateOption, List<String>> options)
+            throws UsageException {
+        int equals = argument.indexOf('=');
+        String name = equals < 0 ? argument : argument.substring(0, equals);
+        SimulateOption option = SimulateOption.ofLongName(name).orElseThrow(() -> unknown(name));
         if (!option.takesValue()) {
             if (equals >= 0) {
-                throw new BadWords("option " + name + " takes no value");
+                throw new UsageException("option " + name + " takes no value");
             }
-            take(given, option, "");
+            addValue(options, option, "");
             return next;
         }
         if (equals >= 0) {
-            take(given, option, word.substring(equals + 1));
+            addValue(options, option, argument.substring(equals + 1));
             return next;
         }
-        take(given, option, valueAt(words, next, name));
+        addValue(options, option, valueAt(arguments, next, name));
         return next + 1;
     }
 
-    private static int letters(
-            String word, List<String> words, int next, Map<SimulateOption, List<String>> given)
-            throws BadWords {
-        for (int i = 1; i < word.length(); i++) {
-            String name = "-" + word.charAt(i);
+    private static int parseShortOptions(
+            String argument, List<String> arguments, int next, Map<SimulateOption, List<String>> options)
+            throws UsageException {
+        for (int i = 1; i < argument.length(); i++) {
+            String name = "-" + argument.charAt(i);
             SimulateOption option =
-                    SimulateOption.ofLetter(word.charAt(i)).orElseThrow(() -> unknown(name));
+                    SimulateOption.ofLetter(argument.charAt(i)).orElseThrow(() -> unknown(name));
             if (!option.takesValue()) {
-                take(given, option, "");
-            } else if (i + 1 < word.length()) {
-                take(given, option, word.substring(i + 1));
+                addValue(options, option, "");
+            } else if (i + 1 < argument.length()) {
+                addValue(options, option, argument.substring(i + 1));
                 return next;
             } else {
-                take(given, option, valueAt(words, next, name));
+                addValue(options, option, valueAt(arguments, next, name));
                 return next + 1;
             }
         }
         return next;
     }
 
-    private static String valueAt(List<String> words, int at, String name) throws BadWords {
-        if (at >= words.size()) {
-            throw new BadWords("option " + name + " needs a value");
+    private static String valueAt(List<String> arguments, int at, String name) throws UsageException {
+        if (at >= arguments.size()) {
+            throw new UsageException("option " + name + " needs a value");
         }
-        return words.get(at);
+        return arguments.get(at);
     }
 
-    private static BadWords unknown(String name) {
-        return new BadWords(
+    private static UsageException unknown(String name) {
+        return new UsageException(
                 "unknown option '"
                         + name
                         + "'"
-                        + Suggestions.nearest(name, SimulateOption.words())
+                        + Suggestions.nearest(name, SimulateOption.longNames())
                                 .map(near -> "; did you mean '" + near + "'?")
                                 .orElse(""));
     }
 
-    private static void take(
-            Map<SimulateOption, List<String>> given, SimulateOption option, String value)
-            throws BadWords {
+    private static void addValue(
+            Map<SimulateOption, List<String>> options, SimulateOption option, String value)
+            throws UsageException {
         if (option == SimulateOption.LANGUAGE) {
-            Optional<String> problem = SpokenLanguage.problem(value);
+            Optional<String> problem = MessageLanguage.problem(value);
             if (problem.isPresent()) {
-                throw new BadWords(problem.get());
+                throw new UsageException(problem.get());
             }
         }
-        given.computeIfAbsent(option, added -> new ArrayList<>()).add(value);
+        options.computeIfAbsent(option, added -> new ArrayList<>()).add(value);
     }
 
     boolean has(SimulateOption option) {
-        return given.containsKey(option);
+        return options.containsKey(option);
     }
 
     /** Returns the last value of an option. */
@@ -116,13 +116,13 @@ record SimulateArguments(Map<SimulateOption, List<String>> given) {
 
     /** Returns all values of an option. */
     List<String> values(SimulateOption option) {
-        return given.getOrDefault(option, List.of());
+        return options.getOrDefault(option, List.of());
     }
 
     /** Returns a copy with a different input file. */
-    SimulateArguments reading(String file) {
+    SimulateArguments withInputFile(String file) {
         Map<SimulateOption, List<String>> changed = new EnumMap<>(SimulateOption.class);
-        changed.putAll(given);
+        changed.putAll(options);
         changed.put(SimulateOption.XML_FILE, List.of(file));
         return new SimulateArguments(changed);
     }

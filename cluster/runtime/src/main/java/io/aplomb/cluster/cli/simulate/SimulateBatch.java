@@ -1,6 +1,6 @@
 package io.aplomb.cluster.cli.simulate;
 
-import io.aplomb.base.ShellWords;
+import io.aplomb.base.ShellTokenizer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,24 +25,24 @@ final class SimulateBatch {
     void run(BufferedReader lines) throws IOException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (!line.isBlank()) {
-                out.print(answer(line) + '\n');
+                out.print(process(line) + '\n');
                 out.flush();
             }
         }
     }
 
-    private String answer(String line) {
+    private String process(String line) {
         String[] fields = line.split("\t", FIELDS);
         String xml = fields[0];
         if (fields.length < 2 || fields[1].isBlank()) {
             return "error: expected a line of the form: xml TAB output-file TAB arguments\t" + xml;
         }
         try {
-            List<String> words = fields.length < FIELDS ? List.of() : ShellWords.of(fields[2]);
-            SimulateArguments arguments = SimulateArguments.parse(words).reading(xml);
+            List<String> tokens = fields.length < FIELDS ? List.of() : ShellTokenizer.of(fields[2]);
+            SimulateArguments arguments = SimulateArguments.parse(tokens).withInputFile(xml);
             Simulator.write(fields[1], simulator.run(arguments).text());
             return "ok\t" + xml;
-        } catch (Simulator.Refused | SimulateArguments.BadWords refused) {
+        } catch (Simulator.SimulationException | SimulateArguments.UsageException refused) {
             return "error: " + inOneLine(refused.getMessage()) + '\t' + xml;
         } catch (RuntimeException | StackOverflowError bug) {
             // Log the bug and continue with the remaining lines.

@@ -41,15 +41,15 @@ enum SimulateOption {
     HELP("-h", "--help", "", "print this help and exit");
 
     private final String letter;
-    private final String word;
+    private final String longName;
     private final String value;
-    private final String about;
+    private final String description;
 
-    SimulateOption(String letter, String word, String value, String about) {
+    SimulateOption(String letter, String longName, String value, String description) {
         this.letter = letter;
-        this.word = word;
+        this.longName = longName;
         this.value = value;
-        this.about = about;
+        this.description = description;
     }
 
     /** Returns whether the option takes a value. */
@@ -57,25 +57,25 @@ enum SimulateOption {
         return !value.isEmpty();
     }
 
-    String word() {
-        return word;
+    String longName() {
+        return longName;
     }
 
     static Optional<SimulateOption> ofLetter(char letter) {
         return Arrays.stream(values()).filter(each -> each.letter.equals("-" + letter)).findFirst();
     }
 
-    static Optional<SimulateOption> ofWord(String word) {
-        return Arrays.stream(values()).filter(each -> each.word.equals(word)).findFirst();
+    static Optional<SimulateOption> ofLongName(String longName) {
+        return Arrays.stream(values()).filter(each -> each.longName.equals(longName)).findFirst();
     }
 
-    static List<String> words() {
-        return Arrays.stream(values()).map(SimulateOption::word).toList();
+    static List<String> longNames() {
+        return Arrays.stream(values()).map(SimulateOption::longName).toList();
     }
 
     /** Returns the option's line in the help text. */
     String help() {
-        String names = letter.isEmpty() ? "    " + word : letter + ", " + word;
-        return "  %-32s %s".formatted(value.isEmpty() ? names : names + ' ' + value, about);
+        String names = letter.isEmpty() ? "    " + longName : letter + ", " + longName;
+        return "  %-32s %s".formatted(value.isEmpty() ? names : names + ' ' + value, description);
     }
 }

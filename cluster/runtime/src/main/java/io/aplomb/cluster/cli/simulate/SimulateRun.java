@@ -1,7 +1,7 @@
 package io.aplomb.cluster.cli.simulate;
 
 import io.aplomb.cluster.simulate.LossPlan;
-import io.aplomb.host.text.SpokenLanguage;
+import io.aplomb.host.text.MessageLanguage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,15 +39,15 @@ public final class SimulateRun {
     }
 
     /** Runs the command. Returns 0 on success, or 1 after reporting invalid arguments or an invalid state on standard error. */
-    public int run(List<String> words) {
+    public int run(List<String> commandLine) {
         try {
-            return run(SimulateArguments.parse(words));
-        } catch (SimulateArguments.BadWords bad) {
+            return run(SimulateArguments.parse(commandLine));
+        } catch (SimulateArguments.UsageException bad) {
             return failed(bad.getMessage() + "\nsee: aplomb simulate --help");
-        } catch (Simulator.Refused refused) {
+        } catch (Simulator.SimulationException refused) {
             return failed(refused.getMessage());
-        } catch (IOException gone) {
-            return failed("cannot read standard input: " + gone.getMessage());
+        } catch (IOException unreadable) {
+            return failed("cannot read standard input: " + unreadable.getMessage());
         }
     }
 
@@ -57,7 +57,7 @@ public final class SimulateRun {
         return FAILED;
     }
 
-    private int run(SimulateArguments arguments) throws Simulator.Refused, IOException {
+    private int run(SimulateArguments arguments) throws Simulator.SimulationException, IOException {
         Simulator simulator = new Simulator(in, clock);
         if (arguments.has(SimulateOption.HELP)) {
             out.print(SimulateUsage.text() + '\n');
@@ -71,10 +71,10 @@ public final class SimulateRun {
             out.print(
                     PlanTable.of(
                             LossPlan.of(state.cib(), state.time().now()),
-                            SpokenLanguage.isFrench(
+                            MessageLanguage.isFrench(
                                     arguments.value(SimulateOption.LANGUAGE), environment)));
         } else {
-            Simulator.Printed printed = simulator.run(arguments);
+            Simulator.Output printed = simulator.run(arguments);
             err.print(printed.warnings());
             err.flush();
             out.print(printed.text());

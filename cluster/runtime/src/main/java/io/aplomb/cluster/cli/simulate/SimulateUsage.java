@@ -14,7 +14,7 @@ public final class SimulateUsage {
 
     /** Returns the long option names, for shell completion. */
     public static List<String> optionNames() {
-        return SimulateOption.words();
+        return SimulateOption.longNames();
     }
 
     static String text() {

@@ -6,8 +6,8 @@ import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.Decision;
-import io.aplomb.cluster.schedule.Picture;
-import io.aplomb.cluster.simulate.Change;
+import io.aplomb.cluster.schedule.ClusterStatus;
+import io.aplomb.cluster.simulate.InjectedChange;
 import io.aplomb.cluster.simulate.PlainText;
 import io.aplomb.cluster.simulate.WhatIf;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /** Runs one simulation: reads the state, evaluates the scenario and writes the requested files. Not thread-safe. */
 final class Simulator {
-    private static final Map<SimulateOption, Change.What> CHANGES = changes();
+    private static final Map<SimulateOption, InjectedChange.Kind> CHANGES = changes();
 
     private final InputStream in;
     private final Supplier<Instant> clock;
@@ -41,10 +41,10 @@ final class Simulator {
     }
 
     /** Thrown when the simulation cannot be run. The message may span several lines. */
-    static final class Refused extends Exception {
+    static final class SimulationException extends Exception {
         private static final long serialVersionUID = 1;
 
-        Refused(String message) {
+        SimulationException(String message) {
             super(message);
         }
     }
@@ -53,60 +53,60 @@ final class Simulator {
     record State(Element cib, WhatIf.Time time, String warnings) {}
 
     /** Output of a simulation. @param text the text for standard output @param warnings the text for standard error */
-    record Printed(String text, String warnings) {}
+    record Output(String text, String warnings) {}
 
-    Printed run(SimulateArguments arguments) throws Refused {
-        refuseOtherForms(arguments);
+    Output run(SimulateArguments arguments) throws SimulationException {
+        requireTextOutput(arguments);
         State state = read(arguments);
-        WhatIf.Question question =
-                new WhatIf.Question(
+        WhatIf.Request question =
+                new WhatIf.Request(
                         state.time(),
                         depth(arguments),
                         changes(arguments, state),
                         arguments.values(SimulateOption.OP_FAIL),
                         arguments.has(SimulateOption.SHOW_SCORES),
                         arguments.has(SimulateOption.SHOW_UTILIZATION));
-        WhatIf.Answer answer = WhatIf.ask(state.cib(), question);
+        WhatIf.Result answer = WhatIf.run(state.cib(), question);
         if (!answer.problems().isEmpty()) {
-            throw new Refused(String.join("\n", answer.problems()));
+            throw new SimulationException(String.join("\n", answer.problems()));
         }
         save(arguments, answer);
-        return new Printed(text(arguments, answer), state.warnings());
+        return new Output(text(arguments, answer), state.warnings());
     }
 
-    private static void refuseOtherForms(SimulateArguments arguments) throws Refused {
+    private static void requireTextOutput(SimulateArguments arguments) throws SimulationException {
         String form = arguments.value(SimulateOption.OUTPUT_AS).orElse("text");
         if (!form.equals("text")) {
-            throw new Refused("--output-as=" + form + " is not supported; only text is");
+            throw new SimulationException("--output-as=" + form + " is not supported; only text is");
         }
     }
 
     /** Reads the state that the arguments specify. */
-    State read(SimulateArguments arguments) throws Refused {
+    State read(SimulateArguments arguments) throws SimulationException {
         Optional<String> file = arguments.value(SimulateOption.XML_FILE);
         if (file.isEmpty() && !arguments.has(SimulateOption.XML_PIPE)) {
-            throw new Refused("specify a state with -x FILE, or pass it on standard input with -p");
+            throw new SimulationException("specify a state with -x FILE, or pass it on standard input with -p");
         }
         String name = file.orElse("(standard input)");
         Diagnostics diagnostics = new Diagnostics();
         Optional<Element> cib = CibReader.read(load(file), name, diagnostics);
         if (cib.isEmpty()) {
-            throw new Refused(diagnostics.render().stripTrailing());
+            throw new SimulationException(diagnostics.render().stripTrailing());
         }
         return new State(cib.get(), time(arguments, cib.get()), diagnostics.render());
     }
 
-    private String load(Optional<String> file) throws Refused {
+    private String load(Optional<String> file) throws SimulationException {
         try {
             return file.isPresent()
                     ? Files.readString(Path.of(file.get()))
                     : new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | InvalidPathException unreadable) {
-            throw new Refused("cannot read " + file.orElse("standard input") + why(unreadable));
+            throw new SimulationException("cannot read " + file.orElse("standard input") + reasonSuffix(unreadable));
         }
     }
 
-    private static String why(Exception problem) {
+    private static String reasonSuffix(Exception problem) {
         return switch (problem) {
             case java.nio.file.NoSuchFileException _ -> ": there is no such file";
             case java.nio.file.AccessDeniedException _ -> ": permission denied";
@@ -115,14 +115,14 @@ final class Simulator {
         };
     }
 
-    private WhatIf.Time time(SimulateArguments arguments, Element cib) throws Refused {
+    private WhatIf.Time time(SimulateArguments arguments, Element cib) throws SimulationException {
         OffsetDateTime now = OffsetDateTime.ofInstant(clock.get(), ZoneId.systemDefault());
-        Optional<String> asked = arguments.value(SimulateOption.TIME);
-        if (asked.isPresent()) {
+        Optional<String> requested = arguments.value(SimulateOption.TIME);
+        if (requested.isPresent()) {
             OffsetDateTime time =
-                    IsoTimes.parse(asked.get(), now)
-                            .orElseThrow(() -> new Refused(badTime(asked.get())));
-            return new WhatIf.Time(time, WhatIf.Time.Origin.OPTION, asked);
+                    IsoTimes.parse(requested.get(), now)
+                            .orElseThrow(() -> new SimulationException(badTime(requested.get())));
+            return new WhatIf.Time(time, WhatIf.Time.Origin.OPTION, requested);
         }
         String date = cib.attribute("execution-date");
         if (date == null) {
@@ -133,7 +133,7 @@ final class Simulator {
                     Instant.ofEpochSecond(Long.parseLong(date)).atOffset(ZoneOffset.UTC);
             return new WhatIf.Time(time, WhatIf.Time.Origin.STATE, Optional.empty());
         } catch (NumberFormatException | java.time.DateTimeException notSeconds) {
-            throw new Refused("execution-date '" + date + "' is not a number of seconds since 1970");
+            throw new SimulationException("execution-date '" + date + "' is not a number of seconds since 1970");
         }
     }
 
@@ -160,53 +160,53 @@ final class Simulator {
         return decides ? WhatIf.Depth.DECIDE : WhatIf.Depth.STATUS;
     }
 
-    private static Map<SimulateOption, Change.What> changes() {
-        Map<SimulateOption, Change.What> changes = new LinkedHashMap<>();
-        changes.put(SimulateOption.QUORUM, Change.What.QUORUM);
-        changes.put(SimulateOption.WATCHDOG, Change.What.WATCHDOG);
-        changes.put(SimulateOption.NODE_UP, Change.What.NODE_UP);
-        changes.put(SimulateOption.NODE_DOWN, Change.What.NODE_DOWN);
-        changes.put(SimulateOption.NODE_FAIL, Change.What.NODE_FAIL);
-        changes.put(SimulateOption.TICKET_GRANT, Change.What.TICKET_GRANT);
-        changes.put(SimulateOption.TICKET_REVOKE, Change.What.TICKET_REVOKE);
-        changes.put(SimulateOption.TICKET_STANDBY, Change.What.TICKET_STANDBY);
-        changes.put(SimulateOption.TICKET_ACTIVATE, Change.What.TICKET_ACTIVATE);
-        changes.put(SimulateOption.OP_INJECT, Change.What.OPERATION);
+    private static Map<SimulateOption, InjectedChange.Kind> changes() {
+        Map<SimulateOption, InjectedChange.Kind> changes = new LinkedHashMap<>();
+        changes.put(SimulateOption.QUORUM, InjectedChange.Kind.QUORUM);
+        changes.put(SimulateOption.WATCHDOG, InjectedChange.Kind.WATCHDOG);
+        changes.put(SimulateOption.NODE_UP, InjectedChange.Kind.NODE_UP);
+        changes.put(SimulateOption.NODE_DOWN, InjectedChange.Kind.NODE_DOWN);
+        changes.put(SimulateOption.NODE_FAIL, InjectedChange.Kind.NODE_FAIL);
+        changes.put(SimulateOption.TICKET_GRANT, InjectedChange.Kind.TICKET_GRANT);
+        changes.put(SimulateOption.TICKET_REVOKE, InjectedChange.Kind.TICKET_REVOKE);
+        changes.put(SimulateOption.TICKET_STANDBY, InjectedChange.Kind.TICKET_STANDBY);
+        changes.put(SimulateOption.TICKET_ACTIVATE, InjectedChange.Kind.TICKET_ACTIVATE);
+        changes.put(SimulateOption.OP_INJECT, InjectedChange.Kind.OPERATION);
         return changes;
     }
 
-    private static List<Change> changes(SimulateArguments arguments, State state) throws Refused {
-        List<Change> changes = new ArrayList<>();
+    private static List<InjectedChange> changes(SimulateArguments arguments, State state) throws SimulationException {
+        List<InjectedChange> changes = new ArrayList<>();
         CHANGES.forEach(
                 (option, what) ->
                         arguments
                                 .values(option)
-                                .forEach(subject -> changes.add(new Change(what, subject))));
+                                .forEach(subject -> changes.add(new InjectedChange(what, subject))));
         for (String resource : arguments.values(SimulateOption.RESOURCE_FAIL)) {
             changes.addAll(failuresOf(resource, state));
         }
         return changes;
     }
 
-    private static List<Change> failuresOf(String resource, State state) throws Refused {
-        List<Change> changes = new ArrayList<>();
-        for (Picture.Copy copy : Picture.of(state.cib(), state.time().now()).copies()) {
+    private static List<InjectedChange> failuresOf(String resource, State state) throws SimulationException {
+        List<InjectedChange> changes = new ArrayList<>();
+        for (ClusterStatus.ResourceInstance copy : ClusterStatus.of(state.cib(), state.time().now()).instances()) {
             if (!copy.id().equals(resource) && !copy.resource().equals(resource)) {
                 continue;
             }
             for (String node : copy.nodes()) {
                 String what = copy.resource() + "_monitor_" + copy.monitorMs();
-                changes.add(new Change(Change.What.OPERATION, what + '@' + node + "=1"));
+                changes.add(new InjectedChange(InjectedChange.Kind.OPERATION, what + '@' + node + "=1"));
             }
         }
         if (changes.isEmpty()) {
-            throw new Refused(
+            throw new SimulationException(
                     "no resource '" + resource + "' is active anywhere, so none can fail");
         }
         return changes;
     }
 
-    private static void save(SimulateArguments arguments, WhatIf.Answer answer) throws Refused {
+    private static void save(SimulateArguments arguments, WhatIf.Result answer) throws SimulationException {
         Optional<Decision> decision = answer.decision();
         Optional<String> graph = arguments.value(SimulateOption.SAVE_GRAPH);
         if (graph.isPresent() && decision.isPresent()) {
@@ -232,15 +232,15 @@ final class Simulator {
     }
 
     /** Writes a file as UTF-8, replacing any existing content. */
-    static void write(String file, String text) throws Refused {
+    static void write(String file, String text) throws SimulationException {
         try {
             Files.writeString(Path.of(file), text);
         } catch (IOException | InvalidPathException unwritable) {
-            throw new Refused("cannot write " + file + why(unwritable));
+            throw new SimulationException("cannot write " + file + reasonSuffix(unwritable));
         }
     }
 
-    private static String text(SimulateArguments arguments, WhatIf.Answer answer) {
+    private static String text(SimulateArguments arguments, WhatIf.Result answer) {
         if (arguments.has(SimulateOption.QUIET)) {
             return answer.scores().isEmpty() ? "" : String.join("\n", answer.scores()) + '\n';
         }

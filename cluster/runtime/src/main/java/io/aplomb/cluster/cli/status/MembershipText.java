@@ -3,7 +3,7 @@ package io.aplomb.cluster.cli.status;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.node.NodeView;
-import io.aplomb.cluster.pcs.Json;
+import io.aplomb.cluster.pcs.PcsJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,14 +28,14 @@ final class MembershipText {
             node.put("name", member.name());
             node.put("nodeid", Integer.toString(member.number()));
             node.put("addrs", addresses(member));
-            node.put("kind", Words.lower(member.kind()));
+            node.put("kind", PacemakerFormats.lower(member.kind()));
             nodes.add(node);
         }
         json.put("nodes", nodes);
         json.put("links_options", Map.of());
         json.put("quorum_options", Map.of());
         json.put("quorum_device", null);
-        return Json.text(json) + "\n";
+        return PcsJson.text(json) + "\n";
     }
 
     private static List<Object> addresses(Member member) {
@@ -78,13 +78,13 @@ final class MembershipText {
             Map<String, Object> node = new LinkedHashMap<>();
             node.put("name", member.name());
             node.put("nodeid", member.number());
-            node.put("kind", Words.lower(member.kind()));
+            node.put("kind", PacemakerFormats.lower(member.kind()));
             node.put("votes", member.votes() ? 1 : 0);
-            node.put("online", StatusWords.isReachable(view, member.name()));
+            node.put("online", StatusCommandRunner.isReachable(view, member.name()));
             node.put("local", member.name().equals(view.self()));
             nodes.add(node);
         }
         json.put("nodes", nodes);
-        return Json.text(json) + "\n";
+        return PcsJson.text(json) + "\n";
     }
 }

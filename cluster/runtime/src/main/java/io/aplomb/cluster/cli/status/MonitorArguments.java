@@ -74,7 +74,7 @@ final class MonitorArguments {
     boolean cgi;
 
     /** Whether to use the XML root element of Pacemaker before 2.0. */
-    boolean plainRoot;
+    boolean legacyRoot;
 
     String node = "";
     String resource = "";
@@ -91,17 +91,17 @@ final class MonitorArguments {
 
     private MonitorArguments() {}
 
-    static MonitorArguments parse(List<String> words) throws CommandFailure {
+    static MonitorArguments parse(List<String> commandLine) throws CommandFailure {
         MonitorArguments arguments = new MonitorArguments();
-        List<String> rest = new ArrayList<>(words);
+        List<String> rest = new ArrayList<>(commandLine);
         while (!rest.isEmpty()) {
-            String word = rest.removeFirst();
-            if (word.startsWith("--")) {
-                arguments.takeLong(word, rest);
-            } else if (word.startsWith("-") && word.length() > 1) {
-                arguments.takeLetters(word.substring(1), rest);
+            String argument = rest.removeFirst();
+            if (argument.startsWith("--")) {
+                arguments.takeLong(argument, rest);
+            } else if (argument.startsWith("-") && argument.length() > 1) {
+                arguments.takeLetters(argument.substring(1), rest);
             } else {
-                throw usage("non-option ARGV-elements: " + word);
+                throw usage("non-option ARGV-elements: " + argument);
             }
         }
         return arguments;
@@ -111,20 +111,20 @@ final class MonitorArguments {
         return new CommandFailure(64, List.of("crm_mon: " + problem));
     }
 
-    private void takeLong(String word, List<String> rest) throws CommandFailure {
-        int equals = word.indexOf('=');
-        String name = equals < 0 ? word : word.substring(0, equals);
+    private void takeLong(String argument, List<String> rest) throws CommandFailure {
+        int equals = argument.indexOf('=');
+        String name = equals < 0 ? argument : argument.substring(0, equals);
         Optional<String> value =
-                equals < 0 ? Optional.empty() : Optional.of(word.substring(equals + 1));
+                equals < 0 ? Optional.empty() : Optional.of(argument.substring(equals + 1));
         String letter = LONG.get(name);
         if (letter == null) {
             Boolean valued = NAMED.get(name);
             if (valued == null) {
                 throw unknown(name);
             }
-            takeNamed(name, valued ? needed(name, value, rest) : "");
+            takeNamed(name, valued ? requiredValue(name, value, rest) : "");
         } else if (VALUED.contains(letter)) {
-            takeValue(letter.charAt(0), needed(name, value, rest));
+            takeValue(letter.charAt(0), requiredValue(name, value, rest));
         } else if (letter.equals("m")) {
             fencing(value.orElse("2"));
         } else if (letter.equals("L")) {
@@ -160,7 +160,7 @@ final class MonitorArguments {
         }
     }
 
-    private static String needed(String name, Optional<String> value, List<String> rest)
+    private static String requiredValue(String name, Optional<String> value, List<String> rest)
             throws CommandFailure {
         if (value.isPresent()) {
             return value.get();
@@ -174,23 +174,23 @@ final class MonitorArguments {
     private void takeLetters(String letters, List<String> rest) throws CommandFailure {
         for (int i = 0; i < letters.length(); i++) {
             char letter = letters.charAt(i);
-            String behind = letters.substring(i + 1);
+            String remainder = letters.substring(i + 1);
             if (VALUED.indexOf(letter) >= 0) {
                 takeValue(
                         letter,
-                        needed(
+                        requiredValue(
                                 "-" + letter,
-                                behind.isEmpty() ? Optional.empty() : Optional.of(behind),
+                                remainder.isEmpty() ? Optional.empty() : Optional.of(remainder),
                                 rest));
                 return;
             }
             if (letter == 'L') {
-                bans(behind);
+                bans(remainder);
                 return;
             }
             if (letter == 'm') {
-                boolean level = !behind.isEmpty() && Character.isDigit(behind.charAt(0));
-                fencing(level ? behind.substring(0, 1) : "2");
+                boolean level = !remainder.isEmpty() && Character.isDigit(remainder.charAt(0));
+                fencing(level ? remainder.substring(0, 1) : "2");
                 i += level ? 1 : 0;
             } else {
                 take(letter);
@@ -214,12 +214,12 @@ final class MonitorArguments {
                     choose(letter == 'I', name);
                 }
             }
-            default -> throw elsewhere();
+            default -> throw daemonModeUnsupported();
         }
     }
 
     /** Returns the error for crm_mon's daemon-mode options, which other commands replace. */
-    private static CommandFailure elsewhere() {
+    private static CommandFailure daemonModeUnsupported() {
         return usage(
                 "daemon mode is not supported: use 'aplomb alert create path=PROGRAM'"
  + " to run a program on events, or --output-as=html --output-to=FILE"
@@ -251,7 +251,7 @@ final class MonitorArguments {
                         sections.addAll(include ? Set.of() : Section.all());
                     } else if (name.equals("default")) {
                         sections.clear();
-                        sections.addAll(usual());
+                        sections.addAll(defaultSections());
                     } else if (include) {
                         sections.addAll(named);
                     } else {
@@ -312,7 +312,7 @@ final class MonitorArguments {
             case 's' -> simple = true;
             case 'X' -> {
                 form = "xml";
-                plainRoot = true;
+                legacyRoot = true;
             }
             case 'w' -> {
                 form = "html";
@@ -320,7 +320,7 @@ final class MonitorArguments {
             }
             case '$' -> version = true;
             case '?' -> help = true;
-            case 'd', 'W' -> throw elsewhere();
+            case 'd', 'W' -> throw daemonModeUnsupported();
             case 'j', 'N', 'V' -> {
                 // No effect: pending operations are always shown, and there is only one display
                 // mode.
@@ -330,12 +330,12 @@ final class MonitorArguments {
     }
 
     /** Returns the default sections: all for machine-readable formats, and the essential ones otherwise. */
-    private Set<Section> usual() {
+    private Set<Section> defaultSections() {
         return form.equals("xml") || form.equals("json") ? Section.all() : Section.DEFAULT;
     }
 
     MonitorView view() {
-        Set<Section> sections = EnumSet.copyOf(usual());
+        Set<Section> sections = EnumSet.copyOf(defaultSections());
         choices.forEach(choice -> choice.accept(sections));
         return new MonitorView(sections, byNode, inactive, detail, timing, brief, bans);
     }

@@ -15,19 +15,19 @@ import java.util.OptionalInt;
 final class MonitorText {
     private static final int ATTRIBUTE_WIDTH = 32;
 
-    private final Snapshot snapshot;
+    private final StatusSnapshot snapshot;
     private final StatusReport report;
     private final MonitorView view;
     private final List<String> sections = new ArrayList<>();
 
-    private MonitorText(Snapshot snapshot, MonitorView view) {
+    private MonitorText(StatusSnapshot snapshot, MonitorView view) {
         this.snapshot = snapshot;
         this.report = snapshot.report();
         this.view = view;
     }
 
     /** Returns the text, ending with a newline. */
-    static String of(Snapshot snapshot, MonitorView view) {
+    static String of(StatusSnapshot snapshot, MonitorView view) {
         return new MonitorText(snapshot, view).all();
     }
 
@@ -95,7 +95,7 @@ final class MonitorText {
             text.append(item("Current DC: " + leader()));
         }
         if (view.has(Section.TIMES)) {
-            text.append(item("Last updated: " + Words.time(snapshot.now())));
+            text.append(item("Last updated: " + PacemakerFormats.time(snapshot.now())));
             text.append(item("Last change:  " + lastChange()));
         }
         if (view.has(Section.COUNTS)) {
@@ -133,25 +133,25 @@ final class MonitorText {
                 + with(" on ", cib.attribute("update-origin", ""));
     }
 
-    private static String with(String word, String value) {
-        return value.isEmpty() ? "" : word + value;
+    private static String with(String prefix, String value) {
+        return value.isEmpty() ? "" : prefix + value;
     }
 
     private String instances() {
         int count = report.instances();
         String text = count + (count == 1 ? " resource instance" : " resource instances");
         text += " configured";
-        List<String> odd = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         if (report.disabled() > 0) {
-            odd.add(report.disabled() + " DISABLED");
+            notes.add(report.disabled() + " DISABLED");
         }
         if (report.blocked() > 0) {
-            odd.add(report.blocked() + " BLOCKED from further action due to failure");
+            notes.add(report.blocked() + " BLOCKED from further action due to failure");
         }
-        return switch (odd.size()) {
+        return switch (notes.size()) {
             case 0 -> text;
-            case 1 -> text + " (" + odd.getFirst() + ")";
-            default -> text + " (" + odd.getFirst() + ", " + odd.getLast() + ")";
+            case 1 -> text + " (" + notes.getFirst() + ")";
+            default -> text + " (" + notes.getFirst() + ", " + notes.getLast() + ")";
         };
     }
 
@@ -163,7 +163,7 @@ final class MonitorText {
                         "STONITH of failed nodes "
                                 + (settings.fencingEnabled() ? "enabled" : "disabled")));
         text.append(item("Cluster is " + (settings.symmetric() ? "symmetric" : "asymmetric")));
-        text.append(item("No quorum policy: " + report.quorumPolicyInWords()));
+        text.append(item("No quorum policy: " + report.quorumPolicyDescription()));
         return text.toString();
     }
 
@@ -207,7 +207,7 @@ final class MonitorText {
     }
 
     private void resources() {
-        var shown = new StatusReport.Shown(view.inactive(), view.detail(), view.brief());
+        var shown = new StatusReport.DisplayOptions(view.inactive(), view.detail(), view.brief());
         if (view.byNode()) {
             if (view.inactive()) {
                 add("Inactive Resources:", orNone(report.inactiveResources(shown), "inactive "));
@@ -269,7 +269,7 @@ final class MonitorText {
         StringBuilder text = new StringBuilder();
         for (StatusReport.NodeHistory node : report.histories()) {
             StringBuilder lines = new StringBuilder();
-            for (StatusReport.Done done : node.resources()) {
+            for (StatusReport.ResourceHistory done : node.resources()) {
                 if (view.has(Section.OPERATIONS)) {
                     operations(done, lines);
                 } else if (done.failCount() > 0) {
@@ -283,7 +283,7 @@ final class MonitorText {
         return text.toString();
     }
 
-    private void operations(StatusReport.Done done, StringBuilder lines) {
+    private void operations(StatusReport.ResourceHistory done, StringBuilder lines) {
         if (done.operations().isEmpty()) {
             return;
         }
@@ -293,7 +293,7 @@ final class MonitorText {
         }
     }
 
-    private static String resource(String name, StatusReport.Done done) {
+    private static String resource(String name, StatusReport.ResourceHistory done) {
         StringBuilder text =
                 new StringBuilder(name)
                         .append(": migration-threshold=")
@@ -302,7 +302,7 @@ final class MonitorText {
             text.append(" fail-count=").append(done.failCount());
         }
         if (done.lastFailureS() > 0) {
-            text.append(" last-failure='").append(Words.time(done.lastFailureS())).append('\'');
+            text.append(" last-failure='").append(PacemakerFormats.time(done.lastFailureS())).append('\'');
         }
         return text.toString();
     }
@@ -314,7 +314,7 @@ final class MonitorText {
             text.append(
                     item(
                             view.detail()
-                                    ? operation.failureInFull(failure.node())
+                                    ? operation.detailedFailure(failure.node())
                                     : operation.failure(failure.resource(), failure.node())));
         }
         return text.toString();
@@ -324,7 +324,7 @@ final class MonitorText {
         StringBuilder text = new StringBuilder();
         for (FencingRecord record : records) {
             String at =
-                    Words.time(Instant.ofEpochMilli(record.atMs()).atZone(ZoneId.systemDefault()));
+                    PacemakerFormats.time(Instant.ofEpochMilli(record.atMs()).atZone(ZoneId.systemDefault()));
             text.append(
                     item(
                             "%s of %s %s: delegate=%s, client=aplomb, origin=%s, last-%s='%s'%s"

@@ -57,7 +57,7 @@ public final class MonitorTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        MonitorArguments arguments = MonitorArguments.parse(call.words());
+        MonitorArguments arguments = MonitorArguments.parse(call.arguments());
         if (arguments.help || arguments.version) {
             call.print(arguments.help ? HELP : "Pacemaker 2.1.5 (aplomb)\n");
             return 0;
@@ -66,7 +66,7 @@ public final class MonitorTool implements Tool {
         if (!once && call.caller().request().isTerminal() && call.cluster().isLive()) {
             return live.run(call);
         }
-        Snapshot snapshot = snapshot(call, clock).only(arguments.node, arguments.resource);
+        StatusSnapshot snapshot = snapshot(call, clock).only(arguments.node, arguments.resource);
         String text = text(arguments, snapshot, call);
         if (arguments.to.isPresent() && !arguments.to.get().equals("-")) {
             write(call, arguments.to.get(), text);
@@ -85,25 +85,25 @@ public final class MonitorTool implements Tool {
     }
 
     /** Returns a snapshot of the running cluster or of the CIB file. */
-    static Snapshot snapshot(ToolCall call, InstantSource clock)
+    static StatusSnapshot snapshot(ToolCall call, InstantSource clock)
             throws CommandFailure, InterruptedException {
         return call.cluster() instanceof LiveCluster running
-                ? Snapshot.of(running.state(), running.node().view().hasQuorum(), clock.instant())
-                : Snapshot.of(call.cluster().cib(), clock.instant());
+                ? StatusSnapshot.of(running.state(), running.node().view().hasQuorum(), clock.instant())
+                : StatusSnapshot.of(call.cluster().cib(), clock.instant());
     }
 
-    private static String text(MonitorArguments arguments, Snapshot snapshot, ToolCall call)
+    private static String text(MonitorArguments arguments, StatusSnapshot snapshot, ToolCall call)
             throws CommandFailure {
         if (arguments.simple) {
             return simple(snapshot.report());
         }
-        String request = ("crm_mon " + String.join(" ", call.words())).strip();
+        String request = ("crm_mon " + String.join(" ", call.arguments())).strip();
         return switch (arguments.form) {
             case "console", "text" -> MonitorText.of(snapshot, arguments.view());
             case "xml" ->
                     CibWriter.write(
-                            arguments.plainRoot
-                                    ? MonitorXml.old(snapshot, arguments.view())
+                            arguments.legacyRoot
+                                    ? MonitorXml.legacy(snapshot, arguments.view())
                                     : MonitorXml.of(snapshot, request, arguments.view()));
             case "json" -> ElementJson.of(MonitorXml.of(snapshot, request, arguments.view()));
             case "html" ->

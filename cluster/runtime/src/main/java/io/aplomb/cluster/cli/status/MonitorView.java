@@ -17,7 +17,7 @@ record MonitorView(
     }
 
     /** Returns the view of {@code crm_mon -1}, optionally with inactive resources as with {@code -r}. */
-    static MonitorView usual(boolean inactive) {
+    static MonitorView standard(boolean inactive) {
         return new MonitorView(Section.DEFAULT, false, inactive, false, false, false, "");
     }
 

@@ -17,12 +17,12 @@ final class MonitorXml {
     private MonitorXml() {}
 
     /** Returns the document with all sections. */
-    static Element of(Snapshot snapshot, String request) {
+    static Element of(StatusSnapshot snapshot, String request) {
         return of(snapshot, request, MonitorView.everything());
     }
 
     /** Returns the document for a view. @param request the command line */
-    static Element of(Snapshot snapshot, String request, MonitorView view) {
+    static Element of(StatusSnapshot snapshot, String request, MonitorView view) {
         List<Element> parts = parts(snapshot, view);
         parts.add(of("status").with("code", "0").with("message", "OK"));
         return of("pacemaker-result")
@@ -32,19 +32,19 @@ final class MonitorXml {
     }
 
     /** Returns the legacy document of {@code crm_mon --as-xml}. */
-    static Element old(Snapshot snapshot, MonitorView view) {
+    static Element legacy(StatusSnapshot snapshot, MonitorView view) {
         return of("crm_mon").with("version", "2.1.5").withChildren(parts(snapshot, view));
     }
 
-    private static List<Element> parts(Snapshot snapshot, MonitorView view) {
+    private static List<Element> parts(StatusSnapshot snapshot, MonitorView view) {
         List<Element> parts = new ArrayList<>();
         StatusReport report = snapshot.report();
-        addFilled(parts, summary(snapshot, view));
+        addIfNotEmpty(parts, summary(snapshot, view));
         if (view.has(Section.NODES)) {
-            addFilled(parts, nodes(report, view));
+            addIfNotEmpty(parts, nodes(report, view));
         }
         if (view.has(Section.RESOURCES)) {
-            addFilled(
+            addIfNotEmpty(
                     parts,
                     of("resources")
                             .withChildren(
@@ -53,22 +53,22 @@ final class MonitorXml {
                                             : report.resourceElements()));
         }
         if (view.has(Section.ATTRIBUTES)) {
-            addFilled(parts, attributes(report));
+            addIfNotEmpty(parts, attributes(report));
         }
         if (view.has(Section.OPERATIONS) || view.has(Section.FAILCOUNTS)) {
             parts.add(history(report, view));
         }
         if (view.has(Section.FAILURES)) {
-            addFilled(parts, failures(report));
+            addIfNotEmpty(parts, failures(report));
         }
         if (view.has(Section.FENCING_FAILED) || view.has(Section.FENCING_SUCCEEDED)) {
-            addFilled(parts, fencings(snapshot));
+            addIfNotEmpty(parts, fencings(snapshot));
         }
         if (view.has(Section.TICKETS)) {
-            addFilled(parts, tickets(snapshot));
+            addIfNotEmpty(parts, tickets(snapshot));
         }
         if (view.has(Section.BANS)) {
-            addFilled(parts, bans(report, view));
+            addIfNotEmpty(parts, bans(report, view));
         }
         return parts;
     }
@@ -99,7 +99,7 @@ final class MonitorXml {
                                 .toList());
     }
 
-    private static void addFilled(List<Element> parts, Element part) {
+    private static void addIfNotEmpty(List<Element> parts, Element part) {
         if (!part.children().isEmpty()) {
             parts.add(part);
         }
@@ -109,7 +109,7 @@ final class MonitorXml {
         return Element.of(name, Map.of());
     }
 
-    private static Element summary(Snapshot snapshot, MonitorView view) {
+    private static Element summary(StatusSnapshot snapshot, MonitorView view) {
         StatusReport report = snapshot.report();
         List<Element> parts = new ArrayList<>();
         if (view.has(Section.STACK)) {
@@ -122,7 +122,7 @@ final class MonitorXml {
         }
         if (view.has(Section.TIMES)) {
             Element cib = snapshot.cib();
-            parts.add(of("last_update").with("time", Words.time(snapshot.now())));
+            parts.add(of("last_update").with("time", PacemakerFormats.time(snapshot.now())));
             parts.add(
                     of("last_change")
                             .with("time", cib.attribute("cib-last-written", ""))
@@ -144,7 +144,7 @@ final class MonitorXml {
         return of("summary").withChildren(parts);
     }
 
-    private static Element leader(Snapshot snapshot) {
+    private static Element leader(StatusSnapshot snapshot) {
         return snapshot.report()
                 .leader()
                 .map(
@@ -201,13 +201,13 @@ final class MonitorXml {
         List<Element> nodes = new ArrayList<>();
         for (StatusReport.NodeHistory node : report.histories()) {
             List<Element> resources = new ArrayList<>();
-            for (StatusReport.Done done : node.resources()) {
+            for (StatusReport.ResourceHistory done : node.resources()) {
                 if (view.has(Section.OPERATIONS)
                         ? !done.operations().isEmpty()
                         : done.failCount() > 0) {
-                    Element told = history(done);
+                    Element resourceHistory = history(done);
                     resources.add(
-                            view.has(Section.OPERATIONS) ? told : told.withChildren(List.of()));
+                            view.has(Section.OPERATIONS) ? resourceHistory : resourceHistory.withChildren(List.of()));
                 }
             }
             if (!resources.isEmpty()) {
@@ -217,7 +217,7 @@ final class MonitorXml {
         return of("node_history").withChildren(nodes);
     }
 
-    private static Element history(StatusReport.Done done) {
+    private static Element history(StatusReport.ResourceHistory done) {
         Element element = of("resource_history").with("id", done.resource());
         element = element.with("orphan", Boolean.toString(done.orphan()));
         if (!done.orphan()) {
@@ -229,7 +229,7 @@ final class MonitorXml {
             element = element.with("fail-count", Integer.toString(done.failCount()));
         }
         if (done.lastFailureS() > 0) {
-            element = element.with("last-failure", Words.time(done.lastFailureS()));
+            element = element.with("last-failure", PacemakerFormats.time(done.lastFailureS()));
         }
         return element.withChildren(
                 done.operations().stream()
@@ -237,7 +237,7 @@ final class MonitorXml {
                         .toList());
     }
 
-    private static Element fencings(Snapshot snapshot) {
+    private static Element fencings(StatusSnapshot snapshot) {
         return of("fence_history")
                 .with("status", "0")
                 .withChildren(
@@ -257,7 +257,7 @@ final class MonitorXml {
                                                         .with("delegate", record.device())
                                                         .with(
                                                                 "completed",
-                                                                Words.time(
+                                                                PacemakerFormats.time(
                                                                         Instant.ofEpochMilli(
                                                                                         record
                                                                                                 .atMs())
@@ -267,7 +267,7 @@ final class MonitorXml {
                                 .toList());
     }
 
-    private static Element tickets(Snapshot snapshot) {
+    private static Element tickets(StatusSnapshot snapshot) {
         return of("tickets")
                 .withChildren(
                         snapshot

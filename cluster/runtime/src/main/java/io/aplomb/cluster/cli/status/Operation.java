@@ -57,7 +57,7 @@ record Operation(Element entry) {
             if (isTimed()) {
                 line.append(separator)
                         .append("last-rc-change=\"")
-                        .append(Words.time(longNumber("last-rc-change")))
+                        .append(PacemakerFormats.time(longNumber("last-rc-change")))
                         .append('"');
                 separator = " ";
             }
@@ -73,7 +73,7 @@ record Operation(Element entry) {
                     .append("rc=")
                     .append(rc)
                     .append(" (")
-                    .append(ExitCodes.meaning(rc))
+                    .append(ExitCodes.describe(rc))
                     .append(')');
         }
         return line.toString();
@@ -83,45 +83,45 @@ record Operation(Element entry) {
     String failure(String resource, String node) {
         StringBuilder text = new StringBuilder(resource).append(' ');
         if (intervalMs() > 0) {
-            text.append(Words.length(intervalMs())).append("-interval ");
+            text.append(PacemakerFormats.duration(intervalMs())).append("-interval ");
         }
         text.append(task()).append(" on ").append(node);
         String reason = entry.attribute("exit-reason", "");
         if (number("op-status") == 0) {
-            text.append(" returned '").append(ExitCodes.meaning(number("rc-code"))).append('\'');
+            text.append(" returned '").append(ExitCodes.describe(number("rc-code"))).append('\'');
             text.append(reason.isEmpty() ? "" : " (" + reason + ')');
         } else {
-            text.append(" could not be executed (").append(Words.status(number("op-status")));
+            text.append(" could not be executed (").append(PacemakerFormats.status(number("op-status")));
             text.append(reason.isEmpty() ? "" : ": " + reason).append(')');
         }
         if (isTimed()) {
-            text.append(" at ").append(Words.time(longNumber("last-rc-change")));
+            text.append(" at ").append(PacemakerFormats.time(longNumber("last-rc-change")));
         }
         if (longNumber("exec-time") > 0) {
-            text.append(" after ").append(Words.length(longNumber("exec-time")));
+            text.append(" after ").append(PacemakerFormats.duration(longNumber("exec-time")));
         }
         return text.toString();
     }
 
     /** Returns a detailed description of a failure. */
-    String failureInFull(String node) {
+    String detailedFailure(String node) {
         StringBuilder text =
                 new StringBuilder(
                         "%s on %s '%s' (%d): call=%d, status='%s'"
                                 .formatted(
                                         entry.attribute("operation_key", entry.id()),
                                         node,
-                                        ExitCodes.meaning(number("rc-code")),
+                                        ExitCodes.describe(number("rc-code")),
                                         number("rc-code"),
                                         number("call-id"),
-                                        Words.status(number("op-status"))));
+                                        PacemakerFormats.status(number("op-status"))));
         String reason = entry.attribute("exit-reason", "");
         if (!reason.isEmpty()) {
             text.append(", exitreason='").append(reason).append('\'');
         }
         if (isTimed()) {
             text.append(", last-rc-change='")
-                    .append(Words.time(longNumber("last-rc-change")))
+                    .append(PacemakerFormats.time(longNumber("last-rc-change")))
                     .append("', queued=%dms, exec=%dms".formatted(queued(), executed()));
         }
         return text.toString();
@@ -143,11 +143,11 @@ record Operation(Element entry) {
                                 entry.attribute("operation_key") == null ? "id" : "op_key",
                                 entry.attribute("operation_key", entry.id()))
                         .with("node", node)
-                        .with("exitstatus", ExitCodes.meaning(number("rc-code")))
+                        .with("exitstatus", ExitCodes.describe(number("rc-code")))
                         .with("exitreason", reason.isEmpty() ? "none" : reason)
                         .with("exitcode", Integer.toString(number("rc-code")))
                         .with("call", Integer.toString(number("call-id")))
-                        .with("status", Words.status(number("op-status")));
+                        .with("status", PacemakerFormats.status(number("op-status")));
         return isTimed()
                 ? element.with(
                                 "last-rc-change",
@@ -165,12 +165,12 @@ record Operation(Element entry) {
                         .with("call", Integer.toString(number("call-id")))
                         .with("task", task())
                         .with("rc", Integer.toString(exitCode()))
-                        .with("rc_text", ExitCodes.meaning(exitCode()));
+                        .with("rc_text", ExitCodes.describe(exitCode()));
         if (intervalMs() > 0) {
             element = element.with("interval", intervalMs() + "ms");
         }
         if (isTimed()) {
-            element = element.with("last-rc-change", Words.time(longNumber("last-rc-change")));
+            element = element.with("last-rc-change", PacemakerFormats.time(longNumber("last-rc-change")));
         }
         for (String measured : List.of("exec-time", "queue-time")) {
             if (entry.attribute(measured) != null) {

@@ -17,11 +17,11 @@ final class QuorumText {
         ClusterState state = call.cluster().node().state();
         int votes = 0;
         for (Member member : state.membership().members()) {
-            votes += member.votes() && StatusWords.isReachable(view, member.name()) ? 1 : 0;
+            votes += member.votes() && StatusCommandRunner.isReachable(view, member.name()) ? 1 : 0;
         }
         StringBuilder text = new StringBuilder();
         text.append("Quorum information\n------------------\n");
-        line(text, "Date:", Words.time(clock.instant().atZone(ZoneId.systemDefault())));
+        line(text, "Date:", PacemakerFormats.time(clock.instant().atZone(ZoneId.systemDefault())));
         line(text, "Quorum provider:", "aplomb_raft");
         line(text, "Nodes:", Integer.toString(state.membership().members().size()));
         line(
@@ -33,7 +33,7 @@ final class QuorumText {
                         .orElse("0"));
         line(text, "Ring ID:", view.term() + "." + view.appliedIndex());
         line(text, "Quorate:", view.hasQuorum() ? "Yes" : "No");
-        view.lackOfQuorum().ifPresent(why -> line(text, "Reason:", why));
+        view.lackOfQuorum().ifPresent(reason -> line(text, "Reason:", reason));
         text.append("\nVotequorum information\n----------------------\n");
         int expected = state.membership().voters();
         line(text, "Expected votes:", Integer.toString(expected));
@@ -47,7 +47,7 @@ final class QuorumText {
         text.append("\nMembership information\n----------------------\n");
         text.append("    Nodeid      Votes    Qdevice Name\n");
         for (Member member : state.membership().members()) {
-            if (StatusWords.isReachable(view, member.name())) {
+            if (StatusCommandRunner.isReachable(view, member.name())) {
                 text.append(
                         "%10d %10d         NR %s%s%n"
                                 .formatted(

@@ -65,7 +65,7 @@ public final class TopTool implements Tool {
                 }
                 changed.compareAndSet(false, key.isPresent());
             }
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             return 1;
         }
     }
@@ -73,7 +73,7 @@ public final class TopTool implements Tool {
     private String screen(ToolCall call, ClusterNode node, boolean colours, int rows)
             throws CommandFailure, InterruptedException {
         NodeView view = node.view();
-        Snapshot snapshot = Snapshot.of(node.state(), view.hasQuorum(), clock.instant());
+        StatusSnapshot snapshot = StatusSnapshot.of(node.state(), view.hasQuorum(), clock.instant());
         List<String> lines = new ArrayList<>();
         lines.add(
                 "%s%s%s  %s  leader %s, term %d, entry %d  %s"
@@ -86,13 +86,13 @@ public final class TopTool implements Tool {
                                 view.term(),
                                 view.appliedIndex(),
                                 view.lackOfQuorum()
-                                        .map(why -> paint("NO QUORUM: " + why, RED, colours))
+                                        .map(reason -> paint("NO QUORUM: " + reason, RED, colours))
                                         .orElse(paint("quorum", GREEN, colours))));
         lines.add("");
         nodes(view, snapshot, colours, lines);
         lines.add("");
         snapshot.report()
-                .resources(new StatusReport.Shown(true, false, false))
+                .resources(new StatusReport.DisplayOptions(true, false, false))
                 .lines()
                 .map(line -> line.replace("\t", " "))
                 .forEach(line -> lines.add(paint(line, colour(line), colours)));
@@ -113,15 +113,15 @@ public final class TopTool implements Tool {
                                                             TIME.format(
                                                                     Instant.ofEpochMilli(
                                                                             event.atMs())),
-                                                            told(event))));
+                                                            describe(event))));
         }
         int width = colours ? call.caller().request().columns() : Integer.MAX_VALUE;
         StringBuilder text = new StringBuilder();
-        lines.stream().limit(rows).forEach(line -> text.append(cut(line, width)).append('\n'));
+        lines.stream().limit(rows).forEach(line -> text.append(truncate(line, width)).append('\n'));
         return text.toString();
     }
 
-    private static String told(NodeEvent event) {
+    private static String describe(NodeEvent event) {
         String text = event.text().lines().map(String::strip).collect(Collectors.joining("; "));
         String about =
                 event.subject().isEmpty() ? event.node() : event.node() + " " + event.subject();
@@ -129,7 +129,7 @@ public final class TopTool implements Tool {
     }
 
     private static void nodes(
-            NodeView view, Snapshot snapshot, boolean colours, List<String> lines) {
+            NodeView view, StatusSnapshot snapshot, boolean colours, List<String> lines) {
         lines.add("  %-16s %-22s %9s  %s".formatted("NODE", "STATE", "LEASE", "LINKS"));
         for (NodeView.MemberView member : view.members()) {
             String state =
@@ -178,7 +178,7 @@ public final class TopTool implements Tool {
     }
 
     /** Truncates a line to the terminal width, because wrapping would break the layout. Colour codes do not count. */
-    private static String cut(String line, int width) {
+    private static String truncate(String line, int width) {
         boolean painted = line.endsWith(PLAIN);
         int room = width == Integer.MAX_VALUE ? width : width + (painted ? 9 : 0);
         return line.length() <= room ? line : line.substring(0, room) + (painted ? PLAIN : "");

@@ -2,7 +2,7 @@ package io.aplomb.cluster.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.base.ShellWords;
+import io.aplomb.base.ShellTokenizer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SimulateRunTest {
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -28,7 +28,7 @@ class SimulateRunTest {
 
     @BeforeEach
     void writeState() throws IOException {
-        Path file = folder.resolve("cib.xml");
+        Path file = directory.resolve("cib.xml");
         Files.writeString(file, resource("two-nodes.xml"));
         state = file.toString();
     }
@@ -55,13 +55,13 @@ class SimulateRunTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    private String complained() {
+    private String errors() {
         return err.toString(StandardCharsets.UTF_8);
     }
 
     /** The expected file was written by crm_simulate 2.1.5 with the same arguments. */
     @Test
-    void nodeFail_isToldAsCrmSimulateTellsIt() throws IOException {
+    void nodeFail_matchesTheOutputOfCrmSimulate() throws IOException {
         assertThat(run("", "-x", state, "-Ssf", "n1", "--text-fancy")).isZero();
         assertThat(printed()).isEqualTo(resource("node-fail.txt"));
     }
@@ -82,30 +82,30 @@ class SimulateRunTest {
     }
 
     @Test
-    void time_isReadAsIso8601_andSaid() {
+    void time_isParsedAsIso8601_andPrinted() {
         assertThat(run("", "-x", state, "-t", "2026-01-31 12:00:00Z")).isZero();
         assertThat(printed()).startsWith("Setting effective cluster time: 2026-01-31 12:00:00Z\n");
         assertThat(run("", "-x", state, "-t", "soon")).isEqualTo(1);
-        assertThat(complained()).contains("'soon' is not a valid time; write it as");
+        assertThat(errors()).contains("'soon' is not a valid time; write it as");
     }
 
     @Test
     void savedStates_areReadAgain() throws IOException {
-        Path saved = folder.resolve("after.xml");
+        Path saved = directory.resolve("after.xml");
         assertThat(run("", "-x", state, "-S", "-f", "n1", "-O", saved.toString())).isZero();
         String revised = printed().substring(printed().indexOf("Revised Cluster Status:\n"));
         assertThat(run("", "-x", saved.toString())).isZero();
         assertThat(printed().substring(printed().indexOf("  * Node List")))
                 .isEqualTo(revised.substring(revised.indexOf("  * Node List")));
-        Path input = folder.resolve("input.xml");
+        Path input = directory.resolve("input.xml");
         assertThat(run("", "-x", state, "-f", "n1", "-I", input.toString())).isZero();
         assertThat(Files.readString(input)).contains("uname=\"n1\" in_ccm=\"false\"");
     }
 
     @Test
     void graphs_areWritten() throws IOException {
-        Path graph = folder.resolve("graph.xml");
-        Path dot = folder.resolve("graph.dot");
+        Path graph = directory.resolve("graph.xml");
+        Path dot = directory.resolve("graph.dot");
         assertThat(run("", "-x", state, "-f", "n1", "-G", graph.toString(), "-D", dot.toString()))
                 .isZero();
         assertThat(Files.readString(graph))
@@ -122,37 +122,37 @@ class SimulateRunTest {
     }
 
     @Test
-    void badWords_endWithOne_andAnAdvice() {
+    void invalidArguments_exitWithOne_andAHint() {
         assertThat(run("", "-x", state, "--node-don", "n1")).isEqualTo(1);
-        assertThat(complained())
+        assertThat(errors())
                 .contains("unknown option '--node-don'; did you mean '--node-down'?");
         assertThat(run("", "-S")).isEqualTo(1);
-        assertThat(complained()).contains("specify a state with -x FILE");
+        assertThat(errors()).contains("specify a state with -x FILE");
         assertThat(run("", "-x", state, "-S", "-d", "m1")).isEqualTo(1);
-        assertThat(complained()).contains("no node is named 'm1'; did you mean 'n1'?");
+        assertThat(errors()).contains("no node is named 'm1'; did you mean 'n1'?");
         assertThat(printed()).isEmpty();
     }
 
     @Test
-    void badState_isSaidWithFileLineAndColumn() throws IOException {
-        Path bad = folder.resolve("bad.xml");
+    void invalidState_isReportedWithFileLineAndColumn() throws IOException {
+        Path bad = directory.resolve("bad.xml");
         Files.writeString(bad, resource("two-nodes.xml").replace("uname='n2'/>", "uname='n2'>"));
         assertThat(run("", "-x", bad.toString(), "-S")).isEqualTo(1);
-        assertThat(complained()).containsPattern("bad\\.xml:\\d+:\\d+: error: ");
+        assertThat(errors()).containsPattern("bad\\.xml:\\d+:\\d+: error: ");
     }
 
     @Test
-    void batch_answersEachLine_andSurvivesBadOnes() throws IOException {
-        Path first = folder.resolve("1.txt");
-        Path second = folder.resolve("2.txt");
+    void batch_processesEachLine_andSurvivesInvalidOnes() throws IOException {
+        Path first = directory.resolve("1.txt");
+        Path second = directory.resolve("2.txt");
         String lines =
                 String.join(
                         "\n",
                         state + '\t' + first + "\t-Ss --text-fancy -f 'n1'",
-                        "no such file.xml\t" + folder.resolve("x") + "\t-S",
+                        "no such file.xml\t" + directory.resolve("x") + "\t-S",
                         "nonsense",
-                        state + '\t' + folder.resolve("x") + "\t-S --bogus",
-                        state + '\t' + folder.resolve("no/such/folder") + "\t-S",
+                        state + '\t' + directory.resolve("x") + "\t-S --bogus",
+                        state + '\t' + directory.resolve("no/such/folder") + "\t-S",
                         state + '\t' + second,
                         "");
         assertThat(run(lines, "--batch")).isZero();
@@ -163,7 +163,7 @@ class SimulateRunTest {
                         "error: expected a line of the form: xml TAB output-file TAB arguments",
                         "error: unknown option '--bogus'",
                         "error: cannot write "
-                                + folder.resolve("no/such/folder")
+                                + directory.resolve("no/such/folder")
                                 + ": there is no such file",
                         "ok");
         assertThat(printed().lines().map(line -> line.replaceFirst(".*\t", "")))
@@ -187,8 +187,8 @@ class SimulateRunTest {
     }
 
     @Test
-    void shellWords_keepWhatIsQuoted() {
-        assertThat(ShellWords.of(" -S  -t '2026-01-01 00:00:00Z' a\\ b \"c\\\"d\" '' "))
+    void shellTokenizer_keepsQuotedTextTogether() {
+        assertThat(ShellTokenizer.of(" -S  -t '2026-01-01 00:00:00Z' a\\ b \"c\\\"d\" '' "))
                 .containsExactly("-S", "-t", "2026-01-01 00:00:00Z", "a b", "c\"d", "");
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.AddressScope;
@@ -74,30 +74,30 @@ final class AddressReader {
     }
 
     /** Parses a block of addresses. */
-    void read(Line line, List<VirtualAddress> into) throws Refusal {
+    void read(Line line, List<VirtualAddress> into) throws InvalidLineException {
         blocks.items(line.block(), this::item, into);
     }
 
-    private void item(Line line, List<VirtualAddress> into) throws Refusal {
-        Word word = line.take("an address");
+    private void item(Line line, List<VirtualAddress> into) throws InvalidLineException {
+        ConfigToken word = line.take("an address");
         Draft draft = address(line, word);
         while (line.hasNext()) {
-            Word option = line.take("an option");
-            if (!blocks.known(Scope.ADDRESS, option)) {
+            ConfigToken option = line.take("an option");
+            if (!blocks.checkKeyword(Scope.ADDRESS, option)) {
                 // The option's arguments are unknown too, so the rest of the line cannot be
                 // parsed.
-                throw new Refusal();
+                throw new InvalidLineException();
             }
             options.named(option.text()).read(line, draft);
         }
-        boolean twice =
+        boolean duplicate =
                 into.stream()
                         .anyMatch(
                                 other ->
                                         other.address().equals(draft.address)
                                                 && Objects.equals(
                                                         other.interfaceName(), draft.device));
-        if (twice) {
+        if (duplicate) {
             throw line.error(word, "'%s' is listed twice".formatted(draft.address));
         }
         into.add(
@@ -115,7 +115,7 @@ final class AddressReader {
                         word.position()));
     }
 
-    private static Draft address(Line line, Word word) throws Refusal {
+    private static Draft address(Line line, ConfigToken word) throws InvalidLineException {
         int slash = word.text().indexOf('/');
         String text = slash < 0 ? word.text() : word.text().substring(0, slash);
         IpAddress address = IpAddress.parse(text);
@@ -138,19 +138,19 @@ final class AddressReader {
         return new Draft(address, bits);
     }
 
-    private static int prefixBits(String text, int most) {
+    private static int prefixBits(String text, int max) {
         if (text.isEmpty()
                 || text.length() > 3
                 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return -1;
         }
         int bits = Integer.parseInt(text);
-        return bits <= most ? bits : -1;
+        return bits <= max ? bits : -1;
     }
 
     /** Parses a broadcast address: a literal, {@code +} to set all host bits or {@code -} to clear them. */
-    private static void broadcast(Line line, Draft draft) throws Refusal {
-        Word word = line.take("an address, + or -");
+    private static void broadcast(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken word = line.take("an address, + or -");
         boolean ones = word.is("+");
         if (!ones && !word.is("-")) {
             draft.broadcast = sameFamily(line, word, draft.address);
@@ -164,21 +164,21 @@ final class AddressReader {
         draft.broadcast = IpAddress.v4((int) (ones ? network | hosts : network));
     }
 
-    private static IpAddress sameFamily(Line line, IpAddress like) throws Refusal {
-        return sameFamily(line, line.take("an address"), like);
+    private static IpAddress sameFamily(Line line, IpAddress reference) throws InvalidLineException {
+        return sameFamily(line, line.take("an address"), reference);
     }
 
-    private static IpAddress sameFamily(Line line, Word word, IpAddress like) throws Refusal {
+    private static IpAddress sameFamily(Line line, ConfigToken word, IpAddress reference) throws InvalidLineException {
         IpAddress address = line.address(word);
-        if (address.v6() != like.v6()) {
+        if (address.v6() != reference.v6()) {
             throw line.error(
-                    word, "'%s' is not %s".formatted(word.text(), Families.name(like.v6())));
+                    word, "'%s' is not %s".formatted(word.text(), Families.name(reference.v6())));
         }
         return address;
     }
 
-    private static void label(Line line, Draft draft) throws Refusal {
-        Word word = line.take("a label");
+    private static void label(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken word = line.take("a label");
         if (word.text().length() > MAX_LABEL_CHARS) {
             throw line.error(word, "a label has at most %d characters".formatted(MAX_LABEL_CHARS));
         }

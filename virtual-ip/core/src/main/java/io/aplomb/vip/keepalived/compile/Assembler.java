@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.LoadOptions;
 import io.aplomb.vip.model.Instance;
@@ -78,9 +78,9 @@ final class Assembler {
                         group.name.width(),
                         "vrrp_sync_group '%s' has one member only".formatted(group.name));
             }
-            for (Word member : group.members) {
+            for (ConfigToken member : group.members) {
                 if (!drafts.instances.containsKey(member.text())) {
-                    TrackResolver.missing(
+                    TrackResolver.reportUndeclared(
                             member, "vrrp_instance", drafts.instances.keySet(), diagnostics);
                 }
                 GroupDraft other = groupOf.put(member.text(), group);
@@ -115,7 +115,7 @@ final class Assembler {
             groups.add(
                     new SyncGroup(
                             draft.name.text(),
-                            draft.members.stream().map(Word::text).toList(),
+                            draft.members.stream().map(ConfigToken::text).toList(),
                             tracks.ofGroup(draft),
                             draft.notifications.build(
                                     global.scriptUser,
@@ -139,7 +139,7 @@ final class Assembler {
         boolean asRoot =
                 drafts.global.scriptUser == null || drafts.global.scriptUser.user().equals("root");
         if (runs && asRoot) {
-            Word at = firstScript();
+            ConfigToken at = firstScript();
             diagnostics.notice(
                     at.position(),
                     at.width(),
@@ -148,7 +148,7 @@ final class Assembler {
         }
     }
 
-    private Word firstScript() {
+    private ConfigToken firstScript() {
         return drafts.scripts.isEmpty()
                 ? drafts.instances.values().stream()
                         .filter(d -> !d.notifications.scripts().isEmpty())
@@ -158,7 +158,7 @@ final class Assembler {
                 : drafts.scripts.values().iterator().next().name;
     }
 
-    private void error(Word at, String message) {
+    private void error(ConfigToken at, String message) {
         diagnostics.error(at.position(), at.width(), message);
     }
 }

@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Keyword;
 import io.aplomb.vip.keepalived.keyword.KeywordTable;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -26,14 +26,14 @@ final class BlockReader {
     }
 
     /** Parses the block that the line must have. */
-    <D> void read(Line line, Registry<D> registry, D draft) throws Refusal {
+    <D> void read(Line line, Registry<D> registry, D draft) throws InvalidLineException {
         read(line.block(), registry, draft);
     }
 
     <D> void read(Block block, Registry<D> registry, D draft) {
         for (Statement statement : block.statements()) {
             Line line = new Line(statement, diagnostics);
-            if (known(registry.scope(), line.keyword())) {
+            if (checkKeyword(registry.scope(), line.keyword())) {
                 read(line, registry.named(line.keyword().text()), draft);
             }
         }
@@ -46,7 +46,7 @@ final class BlockReader {
             String keyword = line.keyword().text();
             boolean isShared = table.find(shared.scope(), keyword).isPresent();
             Registry<D> registry = isShared ? shared : own;
-            if (known(registry.scope(), line.keyword())) {
+            if (checkKeyword(registry.scope(), line.keyword())) {
                 read(line, registry.named(keyword), draft);
             }
         }
@@ -56,7 +56,7 @@ final class BlockReader {
         try {
             handler.read(line, draft);
             line.end();
-        } catch (Refusal refusal) {
+        } catch (InvalidLineException refusal) {
             line.report(refusal);
         }
     }
@@ -69,16 +69,16 @@ final class BlockReader {
     }
 
     /** Returns whether a keyword takes effect, and reports a diagnostic if it does not. */
-    boolean known(Scope scope, Word word) {
+    boolean checkKeyword(Scope scope, ConfigToken word) {
         Optional<Keyword> row = table.find(scope, word.text());
         if (row.isEmpty()) {
-            unknown(scope, word);
+            reportUnknown(scope, word);
             return false;
         }
-        return tell(row.get(), word);
+        return reportStatus(row.get(), word);
     }
 
-    private boolean tell(Keyword row, Word word) {
+    private boolean reportStatus(Keyword row, ConfigToken word) {
         String name = "'" + row.name() + "'";
         return switch (row.status()) {
             case HONOURED -> true;
@@ -100,7 +100,7 @@ final class BlockReader {
         };
     }
 
-    private void unknown(Scope scope, Word word) {
+    private void reportUnknown(Scope scope, ConfigToken word) {
         String message = "'%s' is not one of the %s".formatted(word.text(), scope.title());
         Optional<String> near = table.nearest(scope, word.text());
         List<Scope> elsewhere = table.scopesOf(word.text());

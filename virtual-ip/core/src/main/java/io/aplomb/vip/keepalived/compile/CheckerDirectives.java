@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.Checker;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class CheckerDirectives {
         }
     }
 
-    private CheckerDraft read(Line line, CheckerDraft.Kind kind) throws Refusal {
+    private CheckerDraft read(Line line, CheckerDraft.Kind kind) throws InvalidLineException {
         CheckerDraft draft = new CheckerDraft(kind, line.position());
         switch (kind) {
             case TCP_CHECK -> blocks.read(line, common, draft);
@@ -82,7 +82,7 @@ final class CheckerDirectives {
         http.on(
                 "http_protocol",
                 (line, draft) -> {
-                    Word word = line.take("a version");
+                    ConfigToken word = line.take("a version");
                     draft.httpVersion =
                             switch (word.text()) {
                                 case "1.0" -> Checker.HttpVersion.HTTP_1_0;
@@ -95,19 +95,19 @@ final class CheckerDirectives {
                                                 "expected 1.0, 1.0C, 1.1");
                             };
                 });
-        http.on("fast_recovery", (line, draft) -> draft.fastRecovery = line.truth());
-        http.on("enable_sni", (line, draft) -> draft.serverName = line.truth());
+        http.on("fast_recovery", (line, draft) -> draft.fastRecovery = line.booleanValue());
+        http.on("enable_sni", (line, draft) -> draft.serverName = line.booleanValue());
         http.on("virtualhost", (line, draft) -> draft.virtualHost = line.take("a name").text());
         http.on("url", (line, draft) -> draft.pages.add(pages.read(line)));
         TimingDraft.registerOldName(http, draft -> draft.timing);
     }
 
     private void misc() {
-        misc.on("misc_path", (line, draft) -> draft.script = Scripts.alone(line));
+        misc.on("misc_path", (line, draft) -> draft.script = Scripts.withoutUser(line));
         misc.on(
                 "misc_timeout",
                 (line, draft) -> draft.scriptTimeoutNs = line.seconds("s", 0.001, MAX_SECONDS));
-        misc.on("misc_dynamic", (line, draft) -> draft.dynamic = line.truth());
+        misc.on("misc_dynamic", (line, draft) -> draft.dynamic = line.booleanValue());
         misc.on("user", (line, draft) -> draft.user = Scripts.user(line));
         TimingDraft.register(misc, draft -> draft.timing, false);
         TimingDraft.registerLogging(misc, draft -> draft.timing);

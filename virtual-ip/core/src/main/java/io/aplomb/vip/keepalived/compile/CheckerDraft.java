@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.Script;
@@ -66,5 +66,5 @@ final class CheckerDraft {
     }
 
     /** Regular expression with its source token. */
-    record RegexDraft(String text, Word word) {}
+    record RegexDraft(String text, ConfigToken word) {}
 }

@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.LoadOptions;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -96,7 +96,7 @@ final class Compiler {
         top.on(
                 "virtual_server_group",
                 (line, drafts) -> {
-                    Word name = line.take("a name");
+                    ConfigToken name = line.take("a name");
                     var services = new ArrayList<VirtualServer.Service>();
                     Drafts.put(drafts.serverGroups, name, services, diagnostics);
                     blocks.items(line.block(), VirtualServerDirectives::groupItem, services);
@@ -104,9 +104,9 @@ final class Compiler {
     }
 
     private <D> void named(
-            Line line, Map<String, D> drafts, Function<Word, D> create, Registry<D> registry)
-            throws Refusal {
-        Word name = line.take("a name");
+            Line line, Map<String, D> drafts, Function<ConfigToken, D> create, Registry<D> registry)
+            throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         D draft = create.apply(name);
         Drafts.put(drafts, name, draft, diagnostics);
         blocks.read(line, registry, draft);

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.model.VirtualServer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ final class Drafts {
     final List<VirtualServerDraft> virtualServers = new ArrayList<>();
 
     /** Stores a draft under its name, or reports an error if the name is taken. */
-    static <T> void put(Map<String, T> drafts, Word name, T draft, Diagnostics diagnostics) {
+    static <T> void put(Map<String, T> drafts, ConfigToken name, T draft, Diagnostics diagnostics) {
         if (drafts.putIfAbsent(name.text(), draft) != null) {
             diagnostics.error(
                     name.position(), name.width(), "'%s' is defined twice".formatted(name.text()));

@@ -1,6 +1,6 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +50,8 @@ final class GarpDraft {
                 });
     }
 
-    private static int count(Line line, int least) throws Refusal {
-        return (int) line.integer("a number of messages", least, 255);
+    private static int count(Line line, int min) throws InvalidLineException {
+        return (int) line.integer("a number of messages", min, 255);
     }
 
     int repeat(GarpDraft global, boolean minimal) {

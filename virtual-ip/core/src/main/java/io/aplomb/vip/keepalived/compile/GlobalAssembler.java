@@ -28,20 +28,20 @@ final class GlobalAssembler {
 
     /** Returns whether instances and sync groups send e-mail by default. */
     static boolean mailsOfVrrp(GlobalDraft global) {
-        return truth(global.alertVrrp, truth(global.alert, false));
+        return orDefault(global.alertVrrp, orDefault(global.alert, false));
     }
 
     /** Returns whether virtual servers send e-mail by default. */
     static boolean mailsOfVirtualServers(GlobalDraft global) {
-        return truth(global.alertChecker, truth(global.alert, false));
+        return orDefault(global.alertChecker, orDefault(global.alert, false));
     }
 
     /** Returns whether real servers send e-mail by default. Unlike the others, they do unless configured otherwise (keepalived manual, "real_server"). */
     static boolean mailsOfRealServers(GlobalDraft global) {
-        return truth(global.alertChecker, truth(global.alert, true));
+        return orDefault(global.alertChecker, orDefault(global.alert, true));
     }
 
-    private static boolean truth(@Nullable Boolean value, boolean otherwise) {
+    private static boolean orDefault(@Nullable Boolean value, boolean otherwise) {
         return value == null ? otherwise : value;
     }
 
@@ -97,7 +97,7 @@ final class GlobalAssembler {
     }
 
     private @Nullable LimitedScript limited(@Nullable Script script, long timeoutNs) {
-        Script owned = Scripts.as(script, draft.scriptUser);
+        Script owned = Scripts.withDefaultUser(script, draft.scriptUser);
         return owned == null ? null : new LimitedScript(owned, timeoutNs);
     }
 
@@ -115,7 +115,7 @@ final class GlobalAssembler {
             return null;
         }
         return new NotifyFifo(
-                fifo.path, fifo.owner, Scripts.as(fifo.reader, draft.scriptUser), position);
+                fifo.path, fifo.owner, Scripts.withDefaultUser(fifo.reader, draft.scriptUser), position);
     }
 
     private void checkFifoNames() {

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.keepalived.compile.GlobalDraft.FifoDraft;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -112,9 +112,9 @@ final class GlobalDirectives {
                 "smtp_connect_timeout",
                 (line, draft) ->
                         draft.smtpConnectTimeoutNs = line.seconds("seconds", 0.001, 3_600));
-        registry.on("smtp_alert", (line, draft) -> draft.alert = line.truth());
-        registry.on("smtp_alert_vrrp", (line, draft) -> draft.alertVrrp = line.truth());
-        registry.on("smtp_alert_checker", (line, draft) -> draft.alertChecker = line.truth());
+        registry.on("smtp_alert", (line, draft) -> draft.alert = line.booleanValue());
+        registry.on("smtp_alert_vrrp", (line, draft) -> draft.alertVrrp = line.booleanValue());
+        registry.on("smtp_alert_checker", (line, draft) -> draft.alertChecker = line.booleanValue());
         registry.on("no_email_faults", (_, draft) -> draft.alertFaults = false);
         flag("no_checker_emails", (draft, on) -> draft.alertEachCheck = !on);
     }
@@ -143,7 +143,7 @@ final class GlobalDirectives {
     }
 
     private void flag(String keyword, BiConsumer<GlobalDraft, Boolean> setter) {
-        registry.on(keyword, (line, draft) -> setter.accept(draft, line.truth()));
+        registry.on(keyword, (line, draft) -> setter.accept(draft, line.booleanValue()));
     }
 
     private void protocol() {
@@ -164,8 +164,8 @@ final class GlobalDirectives {
                 (line, draft) -> draft.gnaIntervalNs = line.seconds("seconds", 0, 1));
     }
 
-    private static IpAddress group(Line line, boolean v6) throws Refusal {
-        Word word = line.take("a multicast address");
+    private static IpAddress group(Line line, boolean v6) throws InvalidLineException {
+        ConfigToken word = line.take("a multicast address");
         IpAddress address = line.address(word);
         if (address.v6() != v6 || !Families.isMulticast(address)) {
             throw line.error(

@@ -1,6 +1,6 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +8,13 @@ import java.util.List;
 /** Parsed {@code vrrp_sync_group} block. */
 final class GroupDraft implements TrackDraft.Owner, NotifyDraft.Owner {
 
-    final Word name;
-    final List<Word> members = new ArrayList<>();
+    final ConfigToken name;
+    final List<ConfigToken> members = new ArrayList<>();
     final TrackDraft tracking = new TrackDraft();
     final NotifyDraft notifications = new NotifyDraft();
     boolean weightsCount;
 
-    GroupDraft(Word name) {
+    GroupDraft(ConfigToken name) {
         this.name = name;
     }
 

@@ -61,7 +61,7 @@ public final class HandledKeywords {
 
         @Override
         public Content read(String path) {
-            return new Content.Octets(Bytes.EMPTY);
+            return new Content.Data(Bytes.EMPTY);
         }
 
         @Override

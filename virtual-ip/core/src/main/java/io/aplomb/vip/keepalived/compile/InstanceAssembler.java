@@ -2,7 +2,7 @@ package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Announcements;
 import io.aplomb.vip.model.Instance;
@@ -23,7 +23,7 @@ final class InstanceAssembler {
     private static final long MAX_INTERVAL_V3_NS = 4_095 * CENTISECOND_NS;
 
     private static final int OWNER_PRIORITY = 255;
-    private static final int MAC_OCTETS = 6;
+    private static final int MAC_BYTES = 6;
 
     private final InstanceDraft draft;
     private final GlobalDraft global;
@@ -42,7 +42,7 @@ final class InstanceAssembler {
     }
 
     Instance assemble(Tracking tracking) {
-        require();
+        checkRequired();
         checkAddresses();
         return new Instance(
                 draft.name.text(),
@@ -95,7 +95,7 @@ final class InstanceAssembler {
         return wanted;
     }
 
-    private void require() {
+    private void checkRequired() {
         if (draft.virtualRouterId == null) {
             error(draft.name, "the instance has no virtual_router_id", "write one of 1..255");
         }
@@ -152,7 +152,7 @@ final class InstanceAssembler {
     private Instance.State initialState() {
         boolean owner = draft.priority == OWNER_PRIORITY;
         if (strict && owner != (draft.state == Instance.State.MASTER)) {
-            Word at = draft.stateWord == null ? draft.name : draft.stateWord;
+            ConfigToken at = draft.stateWord == null ? draft.name : draft.stateWord;
             warn(
                     at,
                     "in strict mode the state follows the priority: only 255 starts as MASTER",
@@ -165,8 +165,8 @@ final class InstanceAssembler {
     private long advertIntervalNs() {
         long wanted = draft.advertIntervalNs;
         long unit = version == 2 ? Line.SECOND_NS : CENTISECOND_NS;
-        long most = version == 2 ? 255 * Line.SECOND_NS : MAX_INTERVAL_V3_NS;
-        long rounded = Math.clamp((wanted + unit / 2) / unit * unit, unit, most);
+        long max = version == 2 ? 255 * Line.SECOND_NS : MAX_INTERVAL_V3_NS;
+        long rounded = Math.clamp((wanted + unit / 2) / unit * unit, unit, max);
         if (rounded != wanted && draft.advertWord != null) {
             String seconds = Durations.seconds(rounded);
             warn(
@@ -184,7 +184,7 @@ final class InstanceAssembler {
     }
 
     private Instance.@Nullable Authentication authentication() {
-        Word at = draft.authWord;
+        ConfigToken at = draft.authWord;
         if (at == null) {
             return null;
         }
@@ -210,7 +210,7 @@ final class InstanceAssembler {
     }
 
     private Transport transport() {
-        Word unicast = draft.unicastWord;
+        ConfigToken unicast = draft.unicastWord;
         for (Transport.Peer peer : draft.peers) {
             if (peer.address().v6() != v6 && unicast != null) {
                 error(
@@ -228,7 +228,7 @@ final class InstanceAssembler {
                     "'%s' without any unicast_peer: adverts are sent by multicast".formatted(unicast),
                     "write unicast_peer { ADDRESS }, or mcast_src_ip for the source address");
         }
-        Word groupWord = draft.groupWord;
+        ConfigToken groupWord = draft.groupWord;
         IpAddress group = draft.group;
         if (group != null && groupWord != null && group.v6() != v6) {
             error(
@@ -342,12 +342,12 @@ final class InstanceAssembler {
     /** Returns the MAC address. A five-byte address is completed with the VRID. */
     private @Nullable Bytes macAddress() {
         Bytes written = draft.vmacAddress;
-        if (written == null || written.length() == MAC_OCTETS) {
+        if (written == null || written.length() == MAC_BYTES) {
             return written;
         }
-        byte[] octets = Arrays.copyOf(written.toArray(), MAC_OCTETS);
-        octets[MAC_OCTETS - 1] = (byte) draft.routerId;
-        return Bytes.of(octets);
+        byte[] bytes = Arrays.copyOf(written.toArray(), MAC_BYTES);
+        bytes[MAC_BYTES - 1] = (byte) draft.routerId;
+        return Bytes.of(bytes);
     }
 
     private boolean accepts() {
@@ -355,11 +355,11 @@ final class InstanceAssembler {
         return Objects.requireNonNullElse(draft.accept, byDefault);
     }
 
-    private void error(Word at, String message, String advice) {
+    private void error(ConfigToken at, String message, String advice) {
         diagnostics.error(at.position(), at.width(), message, advice);
     }
 
-    private void warn(Word at, String message, String advice) {
+    private void warn(ConfigToken at, String message, String advice) {
         diagnostics.warning(at.position(), at.width(), message, advice);
     }
 }

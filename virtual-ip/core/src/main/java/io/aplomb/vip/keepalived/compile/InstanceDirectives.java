@@ -1,9 +1,9 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.vip.keepalived.compile.NotifyDraft.Occasion;
+import io.aplomb.vip.keepalived.compile.NotifyDraft.Trigger;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.Transport;
@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 final class InstanceDirectives {
 
     /** Size of the authentication data field (RFC 2338 section 5.3.10). */
-    private static final int PASSWORD_OCTETS = 8;
+    private static final int PASSWORD_BYTES = 8;
 
     private final BlockReader blocks;
     private final Registry<InstanceDraft> registry = new Registry<>(Scope.VRRP_INSTANCE);
@@ -36,7 +36,7 @@ final class InstanceDirectives {
         registry.on(
                 "notify_master_rx_lower_pri",
                 (line, draft) ->
-                        draft.notifications.script(line, Occasion.NOTIFY_MASTER_RX_LOWER_PRI));
+                        draft.notifications.script(line, Trigger.NOTIFY_MASTER_RX_LOWER_PRI));
         registry.on("virtual_ipaddress", (line, draft) -> addresses.read(line, draft.addresses));
         registry.on(
                 "virtual_ipaddress_excluded",
@@ -82,8 +82,8 @@ final class InstanceDirectives {
         registry.on("native_ipv6", (_, draft) -> draft.nativeV6 = true);
     }
 
-    private static void state(Line line, InstanceDraft draft) throws Refusal {
-        Word word = line.take("MASTER or BACKUP");
+    private static void state(Line line, InstanceDraft draft) throws InvalidLineException {
+        ConfigToken word = line.take("MASTER or BACKUP");
         draft.stateWord = word;
         switch (word.text()) {
             case "MASTER" -> draft.state = Instance.State.MASTER;
@@ -113,22 +113,22 @@ final class InstanceDirectives {
                 });
     }
 
-    private static void password(Line line, InstanceDraft draft) throws Refusal {
-        Word word = line.take("a password");
-        byte[] octets = word.text().getBytes(StandardCharsets.UTF_8);
-        if (octets.length == 0) {
+    private static void password(Line line, InstanceDraft draft) throws InvalidLineException {
+        ConfigToken word = line.take("a password");
+        byte[] bytes = word.text().getBytes(StandardCharsets.UTF_8);
+        if (bytes.length == 0) {
             throw line.error(word, "the password is empty");
         }
-        if (octets.length > PASSWORD_OCTETS) {
-            octets = Arrays.copyOf(octets, PASSWORD_OCTETS);
-            String kept = new String(octets, StandardCharsets.UTF_8);
+        if (bytes.length > PASSWORD_BYTES) {
+            bytes = Arrays.copyOf(bytes, PASSWORD_BYTES);
+            String kept = new String(bytes, StandardCharsets.UTF_8);
             line.warning(
                     word,
                     "the password is truncated to %d characters"
-                            .formatted(PASSWORD_OCTETS),
+                            .formatted(PASSWORD_BYTES),
                     "write auth_pass %s, on all machines".formatted(kept));
         }
-        draft.authPassword = new String(octets, StandardCharsets.ISO_8859_1);
+        draft.authPassword = new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     private void transport() {
@@ -167,17 +167,17 @@ final class InstanceDirectives {
         flag("unicast_fault_no_peer", (draft, on) -> draft.unicastFaultNoPeer = on);
     }
 
-    private static void source(Line line, InstanceDraft draft) throws Refusal {
+    private static void source(Line line, InstanceDraft draft) throws InvalidLineException {
         draft.sourceWord = line.take("an address");
         draft.source = line.address(draft.sourceWord);
     }
 
-    private static void peer(Line line, InstanceDraft draft) throws Refusal {
+    private static void peer(Line line, InstanceDraft draft) throws InvalidLineException {
         IpAddress address = line.address("an address");
         int min = 0;
         int max = 255;
         while (line.hasNext()) {
-            Word option = line.take("an option");
+            ConfigToken option = line.take("an option");
             switch (option.text()) {
                 case "min_ttl" -> min = (int) line.integer("a TTL", 0, 255);
                 case "max_ttl" -> max = (int) line.integer("a TTL", 0, 255);
@@ -218,6 +218,6 @@ final class InstanceDirectives {
     }
 
     private void flag(String keyword, BiConsumer<InstanceDraft, Boolean> setter) {
-        registry.on(keyword, (line, draft) -> setter.accept(draft, line.truth()));
+        registry.on(keyword, (line, draft) -> setter.accept(draft, line.booleanValue()));
     }
 }

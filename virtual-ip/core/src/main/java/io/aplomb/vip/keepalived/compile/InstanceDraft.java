@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.Transport;
@@ -17,34 +17,34 @@ final class InstanceDraft implements TrackDraft.Owner, NotifyDraft.Owner {
     /** Default priority (RFC 9568 section 5.2.4). */
     static final int DEFAULT_PRIORITY = 100;
 
-    final Word name;
+    final ConfigToken name;
     Instance.State state = Instance.State.BACKUP;
-    @Nullable Word stateWord;
-    @Nullable Word interfaceWord;
-    @Nullable Word virtualRouterId;
+    @Nullable ConfigToken stateWord;
+    @Nullable ConfigToken interfaceWord;
+    @Nullable ConfigToken virtualRouterId;
     int routerId;
     int priority = DEFAULT_PRIORITY;
-    @Nullable Word priorityWord;
+    @Nullable ConfigToken priorityWord;
     long advertIntervalNs = Line.SECOND_NS;
-    @Nullable Word advertWord;
+    @Nullable ConfigToken advertWord;
     @Nullable Integer version;
-    @Nullable Word versionWord;
+    @Nullable ConfigToken versionWord;
     boolean nativeV6;
 
     Instance.Authentication.@Nullable Type authType;
     @Nullable String authPassword;
-    @Nullable Word authWord;
+    @Nullable ConfigToken authWord;
 
     final List<VirtualAddress> addresses = new ArrayList<>();
     final List<VirtualAddress> excluded = new ArrayList<>();
     final List<VirtualRoute> routes = new ArrayList<>();
 
-    @Nullable Word sourceWord;
+    @Nullable ConfigToken sourceWord;
     @Nullable IpAddress source;
     boolean trackSource;
-    @Nullable Word groupWord;
+    @Nullable ConfigToken groupWord;
     @Nullable IpAddress group;
-    @Nullable Word unicastWord;
+    @Nullable ConfigToken unicastWord;
     final List<Transport.Peer> peers = new ArrayList<>();
     int unicastTtl = 255;
     @Nullable Boolean checkUnicastSource;
@@ -56,9 +56,9 @@ final class InstanceDraft implements TrackDraft.Owner, NotifyDraft.Owner {
     final NotifyDraft notifications = new NotifyDraft();
     final GarpDraft garp = new GarpDraft();
 
-    @Nullable Word nopreempt;
+    @Nullable ConfigToken nopreempt;
     long preemptDelayNs;
-    @Nullable Word preemptDelayWord;
+    @Nullable ConfigToken preemptDelayWord;
     @Nullable Integer downTimerAdverts;
     @Nullable Boolean lowerPriorityNoAdvert;
     @Nullable Boolean higherPrioritySendAdvert;
@@ -67,12 +67,12 @@ final class InstanceDraft implements TrackDraft.Owner, NotifyDraft.Owner {
     @Nullable Boolean accept;
     boolean promoteSecondaries;
 
-    @Nullable Word vmacWord;
+    @Nullable ConfigToken vmacWord;
     @Nullable String vmacName;
     @Nullable Bytes vmacAddress;
-    @Nullable Word xmitBaseWord;
+    @Nullable ConfigToken xmitBaseWord;
 
-    InstanceDraft(Word name) {
+    InstanceDraft(ConfigToken name) {
         this.name = name;
     }
 

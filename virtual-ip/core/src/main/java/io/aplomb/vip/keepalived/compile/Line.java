@@ -5,8 +5,8 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.keepalived.syntax.Block;
 import io.aplomb.vip.keepalived.syntax.Statement;
@@ -27,7 +27,7 @@ final class Line {
 
     private static final Pattern DECIMAL = Pattern.compile("[0-9]+(\\.[0-9]*)?|\\.[0-9]+");
 
-    private static final Map<String, Boolean> TRUTHS =
+    private static final Map<String, Boolean> BOOLEANS =
             Map.of(
                     "on", true, "true", true, "yes", true, "off", false, "false", false, "no",
                     false);
@@ -49,7 +49,7 @@ final class Line {
         return line;
     }
 
-    Word keyword() {
+    ConfigToken keyword() {
         return statement.keyword();
     }
 
@@ -62,13 +62,13 @@ final class Line {
     }
 
     /** Returns the next token without consuming it, or null at the end. */
-    @Nullable Word peek() {
+    @Nullable ConfigToken peek() {
         return hasNext() ? statement.terms().get(next).word() : null;
     }
 
     /** Consumes the next token if it equals the text. */
     boolean takeIf(String text) {
-        Word word = peek();
+        ConfigToken word = peek();
         if (word == null || !word.is(text)) {
             return false;
         }
@@ -76,31 +76,31 @@ final class Line {
         return true;
     }
 
-    Word take(String expected) throws Refusal {
+    ConfigToken take(String expected) throws InvalidLineException {
         return takeTerm(expected).word();
     }
 
-    Term takeTerm(String expected) throws Refusal {
+    Term takeTerm(String expected) throws InvalidLineException {
         if (!hasNext()) {
-            Word last = statement.terms().getLast().word();
+            ConfigToken last = statement.terms().getLast().word();
             throw error(last, "'%s' needs %s".formatted(last.text(), expected));
         }
         return statement.terms().get(next++);
     }
 
     /** Consumes and returns the remaining tokens. */
-    List<Word> rest() {
-        List<Word> words = statement.terms().stream().skip(next).map(Term::word).toList();
+    List<ConfigToken> rest() {
+        List<ConfigToken> tokens = statement.terms().stream().skip(next).map(Term::word).toList();
         next = statement.terms().size();
-        return words;
+        return tokens;
     }
 
     /** Returns the statement's block, or throws if it has none. */
-    Block block() throws Refusal {
+    Block block() throws InvalidLineException {
         blockTaken = true;
         Block block = statement.block();
         if (block == null) {
-            Word last = statement.terms().getLast().word();
+            ConfigToken last = statement.terms().getLast().word();
             throw error(
                     last,
                     "'%s' needs a block".formatted(keyword().text()),
@@ -112,7 +112,7 @@ final class Line {
     /** Reports unconsumed tokens and an unexpected block. */
     void end() {
         if (hasNext()) {
-            Word extra = statement.terms().get(next).word();
+            ConfigToken extra = statement.terms().get(next).word();
             warning(
                     extra,
                     "'%s' and the rest of the line are ignored".formatted(extra.text()),
@@ -123,11 +123,11 @@ final class Line {
         }
     }
 
-    long integer(String what, long least, long most) throws Refusal {
-        return integer(take(what), what, least, most);
+    long integer(String what, long min, long max) throws InvalidLineException {
+        return integer(take(what), what, min, max);
     }
 
-    long integer(Word word, String what, long least, long most) throws Refusal {
+    long integer(ConfigToken word, String what, long min, long max) throws InvalidLineException {
         String digits = word.text().startsWith("-") ? word.text().substring(1) : word.text();
         boolean valid =
                 !digits.isEmpty()
@@ -137,18 +137,18 @@ final class Line {
             throw error(word, "'%s' is not a whole number".formatted(word.text()), "write " + what);
         }
         long value = Long.parseLong(word.text());
-        if (value < least || value > most) {
-            throw error(word, "%d is not within %d..%d".formatted(value, least, most));
+        if (value < min || value > max) {
+            throw error(word, "%d is not within %d..%d".formatted(value, min, max));
         }
         return value;
     }
 
     /** Parses decimal seconds and returns nanoseconds. The limits are in seconds. */
-    long seconds(String what, double leastSeconds, double mostSeconds) throws Refusal {
-        return seconds(take(what), leastSeconds, mostSeconds);
+    long seconds(String what, double minSeconds, double maxSeconds) throws InvalidLineException {
+        return seconds(take(what), minSeconds, maxSeconds);
     }
 
-    long seconds(Word word, double leastSeconds, double mostSeconds) throws Refusal {
+    long seconds(ConfigToken word, double minSeconds, double maxSeconds) throws InvalidLineException {
         if (word.text().length() > 20 || !DECIMAL.matcher(word.text()).matches()) {
             throw error(
                     word,
@@ -156,11 +156,11 @@ final class Line {
                     "write seconds without a unit, such as 1 or 0.5");
         }
         double value = Double.parseDouble(word.text());
-        if (value < leastSeconds || value > mostSeconds) {
+        if (value < minSeconds || value > maxSeconds) {
             throw error(
                     word,
                     "%s s is not within %s..%s s"
-                            .formatted(word.text(), plain(leastSeconds), plain(mostSeconds)));
+                            .formatted(word.text(), plain(minSeconds), plain(maxSeconds)));
         }
         return new BigDecimal(word.text()).movePointRight(9).longValue();
     }
@@ -170,12 +170,12 @@ final class Line {
     }
 
     /** Parses a boolean such as {@code on} or {@code no}. A missing value means true. */
-    boolean truth() throws Refusal {
+    boolean booleanValue() throws InvalidLineException {
         if (!hasNext()) {
             return true;
         }
-        Word word = take("on or off");
-        Boolean value = TRUTHS.get(word.text().toLowerCase(Locale.ROOT));
+        ConfigToken word = take("on or off");
+        Boolean value = BOOLEANS.get(word.text().toLowerCase(Locale.ROOT));
         if (value == null) {
             throw error(
                     word, "'%s' is neither on nor off".formatted(word.text()), "write on or off");
@@ -183,11 +183,11 @@ final class Line {
         return value;
     }
 
-    IpAddress address(String what) throws Refusal {
+    IpAddress address(String what) throws InvalidLineException {
         return address(take(what));
     }
 
-    IpAddress address(Word word) throws Refusal {
+    IpAddress address(ConfigToken word) throws InvalidLineException {
         IpAddress address = IpAddress.parse(word.text());
         if (address == null) {
             throw error(word, "'%s' is not an IP address".formatted(word.text()));
@@ -196,8 +196,8 @@ final class Line {
     }
 
     /** Parses an enum constant, ignoring case. */
-    <E extends Enum<E>> E constant(Class<E> type, String what) throws Refusal {
-        Word word = take(what);
+    <E extends Enum<E>> E constant(Class<E> type, String what) throws InvalidLineException {
+        ConfigToken word = take(what);
         for (E constant : type.getEnumConstants()) {
             if (constant.name().equalsIgnoreCase(word.text())) {
                 return constant;
@@ -205,41 +205,41 @@ final class Line {
         }
         // Suggest names in the case that the user typed: scopes are usually lower case, protocols
         // upper case.
-        boolean small = word.text().equals(word.text().toLowerCase(Locale.ROOT));
+        boolean lowerCase = word.text().equals(word.text().toLowerCase(Locale.ROOT));
         List<String> names =
                 Arrays.stream(type.getEnumConstants())
                         .map(Enum::name)
-                        .map(name -> small ? name.toLowerCase(Locale.ROOT) : name)
+                        .map(name -> lowerCase ? name.toLowerCase(Locale.ROOT) : name)
                         .toList();
         throw unknown(word, what, names);
     }
 
     /** Returns an error for an unknown value, with a suggestion. */
-    Refusal unknown(Word word, String what, Collection<String> known) {
+    InvalidLineException unknown(ConfigToken word, String what, Collection<String> known) {
         String message = "unknown %s '%s'".formatted(what, word.text());
         return Suggestions.nearest(word.text(), known)
                 .map(near -> error(word, message, "did you mean '" + near + "'?"))
                 .orElseGet(() -> error(word, message, "expected " + String.join(", ", known)));
     }
 
-    Refusal error(Word at, String message) {
+    InvalidLineException error(ConfigToken at, String message) {
         return refusal(at, message, null);
     }
 
-    Refusal error(Word at, String message, String advice) {
+    InvalidLineException error(ConfigToken at, String message, String advice) {
         return refusal(at, message, advice);
     }
 
-    private static Refusal refusal(Word at, String message, @Nullable String advice) {
-        return new Refusal(
+    private static InvalidLineException refusal(ConfigToken at, String message, @Nullable String advice) {
+        return new InvalidLineException(
                 new Diagnostic(Severity.ERROR, at.position(), message, at.width(), null, advice));
     }
 
-    void warning(Word at, String message, String advice) {
+    void warning(ConfigToken at, String message, String advice) {
         diagnostics.warning(at.position(), at.width(), message, advice);
     }
 
-    void report(Refusal refusal) {
+    void report(InvalidLineException refusal) {
         Diagnostic diagnostic = refusal.diagnostic();
         if (diagnostic != null) {
             diagnostics.add(diagnostic);

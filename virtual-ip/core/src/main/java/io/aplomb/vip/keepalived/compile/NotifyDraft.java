@@ -1,6 +1,6 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.model.Notifications;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class NotifyDraft {
 
     /** Events that can each have a notify script. */
-    enum Occasion {
+    enum Trigger {
         NOTIFY_MASTER,
         NOTIFY_BACKUP,
         NOTIFY_FAULT,
@@ -34,65 +34,65 @@ final class NotifyDraft {
         NotifyDraft notifications();
     }
 
-    private final Map<Occasion, Script> scripts = new EnumMap<>(Occasion.class);
+    private final Map<Trigger, Script> scripts = new EnumMap<>(Trigger.class);
     private boolean deleted;
     private @Nullable Boolean mail;
     private @Nullable Boolean priorityChanges;
 
     static <D extends Owner> void register(Registry<D> registry) {
-        List<Occasion> plain =
+        List<Trigger> plain =
                 List.of(
-                        Occasion.NOTIFY_MASTER,
-                        Occasion.NOTIFY_BACKUP,
-                        Occasion.NOTIFY_FAULT,
-                        Occasion.NOTIFY_STOP,
-                        Occasion.NOTIFY);
-        for (Occasion occasion : plain) {
+                        Trigger.NOTIFY_MASTER,
+                        Trigger.NOTIFY_BACKUP,
+                        Trigger.NOTIFY_FAULT,
+                        Trigger.NOTIFY_STOP,
+                        Trigger.NOTIFY);
+        for (Trigger trigger : plain) {
             registry.on(
-                    occasion.keyword(),
-                    (line, draft) -> draft.notifications().script(line, occasion));
+                    trigger.keyword(),
+                    (line, draft) -> draft.notifications().script(line, trigger));
         }
         registry.on(
                 "notify_deleted",
                 (line, draft) -> {
                     draft.notifications().deleted = true;
                     if (line.hasNext()) {
-                        draft.notifications().script(line, Occasion.NOTIFY_DELETED);
+                        draft.notifications().script(line, Trigger.NOTIFY_DELETED);
                     }
                 });
-        registry.on("smtp_alert", (line, draft) -> draft.notifications().mail = line.truth());
+        registry.on("smtp_alert", (line, draft) -> draft.notifications().mail = line.booleanValue());
         registry.on(
                 "notify_priority_changes",
-                (line, draft) -> draft.notifications().priorityChanges = line.truth());
+                (line, draft) -> draft.notifications().priorityChanges = line.booleanValue());
     }
 
-    void script(Line line, Occasion occasion) throws Refusal {
+    void script(Line line, Trigger trigger) throws InvalidLineException {
         Script script = Scripts.withUser(line);
-        if (scripts.putIfAbsent(occasion, script) != null) {
+        if (scripts.putIfAbsent(trigger, script) != null) {
             throw line.error(
                     line.keyword(), "'%s' is specified twice".formatted(line.keyword().text()));
         }
     }
 
-    Map<Occasion, Script> scripts() {
+    Map<Trigger, Script> scripts() {
         return scripts;
     }
 
     Notifications build(@Nullable ScriptUser user, boolean mailDefault, boolean changesDefault) {
         return new Notifications(
-                script(Occasion.NOTIFY_MASTER, user),
-                script(Occasion.NOTIFY_BACKUP, user),
-                script(Occasion.NOTIFY_FAULT, user),
-                script(Occasion.NOTIFY_STOP, user),
-                script(Occasion.NOTIFY_DELETED, user),
-                script(Occasion.NOTIFY, user),
-                script(Occasion.NOTIFY_MASTER_RX_LOWER_PRI, user),
+                script(Trigger.NOTIFY_MASTER, user),
+                script(Trigger.NOTIFY_BACKUP, user),
+                script(Trigger.NOTIFY_FAULT, user),
+                script(Trigger.NOTIFY_STOP, user),
+                script(Trigger.NOTIFY_DELETED, user),
+                script(Trigger.NOTIFY, user),
+                script(Trigger.NOTIFY_MASTER_RX_LOWER_PRI, user),
                 deleted,
                 Objects.requireNonNullElse(mail, mailDefault),
                 Objects.requireNonNullElse(priorityChanges, changesDefault));
     }
 
-    private @Nullable Script script(Occasion occasion, @Nullable ScriptUser user) {
-        return Scripts.as(scripts.get(occasion), user);
+    private @Nullable Script script(Trigger trigger, @Nullable ScriptUser user) {
+        return Scripts.withDefaultUser(scripts.get(trigger), user);
     }
 }

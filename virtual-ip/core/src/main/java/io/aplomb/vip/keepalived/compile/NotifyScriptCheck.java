@@ -2,7 +2,7 @@ package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
-import io.aplomb.vip.keepalived.compile.NotifyDraft.Occasion;
+import io.aplomb.vip.keepalived.compile.NotifyDraft.Trigger;
 import io.aplomb.vip.model.Script;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class NotifyScriptCheck {
 
     /** Larger scripts are not inspected. */
-    private static final int MAX_SCRIPT_OCTETS = 256 * 1024;
+    private static final int MAX_SCRIPT_BYTES = 256 * 1024;
 
     private static final int APPENDED_BY_NOTIFY = 4;
     private static final Pattern SHELL = Pattern.compile("\\A#!.*sh\\b");
@@ -33,13 +33,13 @@ final class NotifyScriptCheck {
     }
 
     /** Checks the scripts of an instance or sync group. @param type the first argument that {@code notify} passes: INSTANCE or GROUP */
-    void check(String type, String name, Map<Occasion, Script> scripts) {
-        scripts.forEach((occasion, script) -> check(type, name, occasion, script));
+    void check(String type, String name, Map<Trigger, Script> scripts) {
+        scripts.forEach((trigger, script) -> check(type, name, trigger, script));
     }
 
-    private void check(String type, String name, Occasion occasion, Script script) {
-        int given = script.words().size() - 1;
-        int passed = occasion == Occasion.NOTIFY ? given + APPENDED_BY_NOTIFY : given;
+    private void check(String type, String name, Trigger trigger, Script script) {
+        int configured = script.command().size() - 1;
+        int passed = trigger == Trigger.NOTIFY ? configured + APPENDED_BY_NOTIFY : configured;
         int read = highestParameter(script.program());
         if (read <= passed) {
             return;
@@ -49,31 +49,31 @@ final class NotifyScriptCheck {
                 script.position(),
                 0,
                 "%s reads $%d but gets %s from %s: the parameter will be empty"
-                        .formatted(script.program(), read, arguments, occasion.keyword()),
-                advice(type, name, occasion, script));
+                        .formatted(script.program(), read, arguments, trigger.keyword()),
+                advice(type, name, trigger, script));
     }
 
-    private static String advice(String type, String name, Occasion occasion, Script script) {
+    private static String advice(String type, String name, Trigger trigger, Script script) {
         String program = script.program();
-        if (occasion == Occasion.NOTIFY) {
+        if (trigger == Trigger.NOTIFY) {
             return "notify appends %s, the name, the state and the priority".formatted(type);
         }
         String state =
-                script.words().size() > 1
-                        ? script.words().getLast()
-                        : occasion.keyword().replaceFirst("notify_", "").toUpperCase(Locale.ROOT);
+                script.command().size() > 1
+                        ? script.command().getLast()
+                        : trigger.keyword().replaceFirst("notify_", "").toUpperCase(Locale.ROOT);
         return "write %s \"%s %s %s %s\", or notify %s once for all states, in capitals"
-                .formatted(occasion.keyword(), program, type, name, state, program);
+                .formatted(trigger.keyword(), program, type, name, state, program);
     }
 
     /** Returns the highest positional parameter that a shell script uses, or 0 for other programs. */
     private int highestParameter(String program) {
         if (!program.startsWith("/")
-                || !(files.read(program) instanceof KeepalivedFiles.Content.Octets octets)
-                || octets.bytes().length() > MAX_SCRIPT_OCTETS) {
+                || !(files.read(program) instanceof KeepalivedFiles.Content.Data content)
+                || content.bytes().length() > MAX_SCRIPT_BYTES) {
             return 0;
         }
-        String text = new String(octets.bytes().toArray(), StandardCharsets.ISO_8859_1);
+        String text = new String(content.bytes().toArray(), StandardCharsets.ISO_8859_1);
         if (!SHELL.matcher(text).find()) {
             return 0;
         }

@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.compile.CheckerDraft.PageDraft;
 import io.aplomb.vip.keepalived.compile.CheckerDraft.RegexDraft;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -68,7 +68,7 @@ final class PageReader {
         return registry;
     }
 
-    PageDraft read(Line line) throws Refusal {
+    PageDraft read(Line line) throws InvalidLineException {
         PageDraft page = new PageDraft();
         blocks.read(line, registry, page);
         if (page.path == null) {
@@ -77,17 +77,17 @@ final class PageReader {
         return page;
     }
 
-    private static void digest(Line line, PageDraft page) throws Refusal {
-        Word word = line.take("a digest");
+    private static void digest(Line line, PageDraft page) throws InvalidLineException {
+        ConfigToken word = line.take("a digest");
         if (!DIGEST.matcher(word.text()).matches()) {
             throw line.error(word, "an MD5 digest has 32 hexadecimal digits");
         }
         page.digest = word.text().toLowerCase(Locale.ROOT);
     }
 
-    private static void statuses(Line line, PageDraft page) throws Refusal {
+    private static void statuses(Line line, PageDraft page) throws InvalidLineException {
         do {
-            Word word = line.take("a status code");
+            ConfigToken word = line.take("a status code");
             var matcher = STATUS.matcher(word.text());
             if (!matcher.matches()) {
                 throw line.error(
@@ -105,9 +105,9 @@ final class PageReader {
         } while (line.hasNext());
     }
 
-    private static void options(Line line, PageDraft page) throws Refusal {
+    private static void options(Line line, PageDraft page) throws InvalidLineException {
         do {
-            Word word = line.take("an option");
+            ConfigToken word = line.take("an option");
             Integer flag = REGEX_OPTIONS.get(word.text());
             if (flag == null) {
                 throw line.unknown(word, "option of regular expressions", REGEX_OPTIONS.keySet());

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -120,8 +120,8 @@ final class RouteReader {
         options.on("no_track", (_, draft) -> draft.tracked = false);
     }
 
-    private static void weight(Line line, Draft draft) throws Refusal {
-        Word word = line.take("a weight");
+    private static void weight(Line line, Draft draft) throws InvalidLineException {
+        ConfigToken word = line.take("a weight");
         if (!draft.hasNexthops) {
             throw line.error(
                     word, "weight requires nexthop", "write nexthop via ADDRESS weight NUMBER");
@@ -130,32 +130,32 @@ final class RouteReader {
     }
 
     /** Parses a block of routes. */
-    void read(Line line, List<VirtualRoute> into) throws Refusal {
+    void read(Line line, List<VirtualRoute> into) throws InvalidLineException {
         blocks.items(line.block(), this::item, into);
     }
 
-    private void item(Line line, List<VirtualRoute> into) throws Refusal {
-        Word first = line.keyword();
+    private void item(Line line, List<VirtualRoute> into) throws InvalidLineException {
+        ConfigToken first = line.keyword();
         Draft draft = new Draft();
         while (line.hasNext()) {
-            Word word = line.take("an option");
+            ConfigToken word = line.take("an option");
             boolean network = word.is("default") || IpNetwork.parse(word.text()) != null;
             if (network && draft.destination == null && !draft.isDefault) {
                 destination(line, word, draft);
             } else if (network) {
                 throw line.error(word, "the route has a second destination", "write one route per line");
-            } else if (blocks.known(Scope.ROUTE, word)) {
+            } else if (blocks.checkKeyword(Scope.ROUTE, word)) {
                 options.named(word.text()).read(line, draft);
             } else if (word.is("protocol") || word.is("proto")) {
                 line.take("a protocol");
             } else {
-                throw new Refusal();
+                throw new InvalidLineException();
             }
         }
         into.add(build(line, first, draft));
     }
 
-    private static VirtualRoute build(Line line, Word first, Draft draft) throws Refusal {
+    private static VirtualRoute build(Line line, ConfigToken first, Draft draft) throws InvalidLineException {
         IpNetwork destination = draft.destination;
         if (draft.isDefault) {
             destination = new IpNetwork(anyAddress(draft), 0);
@@ -190,7 +190,7 @@ final class RouteReader {
     }
 
     /** Warns about a route without an interface, which is not tracked, as in keepalived. */
-    private static void warnOfUntracked(Line line, Word first, Draft draft) {
+    private static void warnOfUntracked(Line line, ConfigToken first, Draft draft) {
         if (draft.tracked && draft.device == null) {
             line.warning(
                     first,
@@ -203,11 +203,11 @@ final class RouteReader {
         return Boolean.TRUE.equals(draft.v6) ? IpAddress.v6(0, 0) : IpAddress.v4(0);
     }
 
-    private void destination(Line line, Draft draft) throws Refusal {
+    private void destination(Line line, Draft draft) throws InvalidLineException {
         destination(line, line.take("a network"), draft);
     }
 
-    private static void destination(Line line, Word word, Draft draft) throws Refusal {
+    private static void destination(Line line, ConfigToken word, Draft draft) throws InvalidLineException {
         if (word.is("default")) {
             draft.isDefault = true;
             return;
@@ -218,7 +218,7 @@ final class RouteReader {
         }
     }
 
-    private static IpAddress gateway(Line line, Draft draft) throws Refusal {
+    private static IpAddress gateway(Line line, Draft draft) throws InvalidLineException {
         line.takeIf("inet");
         line.takeIf("inet6");
         IpAddress address = line.address("the address of a gateway");
@@ -227,7 +227,7 @@ final class RouteReader {
     }
 
     /** Applies {@code dev} to the current hop and to every earlier hop that has no interface. */
-    private static void device(Line line, Draft draft) throws Refusal {
+    private static void device(Line line, Draft draft) throws InvalidLineException {
         String device = line.take("an interface").text();
         draft.device = draft.hasNexthops ? draft.device : device;
         for (HopDraft hop : draft.hops) {
@@ -235,8 +235,8 @@ final class RouteReader {
         }
     }
 
-    private static int typeOfService(Line line) throws Refusal {
-        Word word = line.take("a number");
+    private static int typeOfService(Line line) throws InvalidLineException {
+        ConfigToken word = line.take("a number");
         try {
             int value = Integer.decode(word.text());
             if (value >= 0 && value <= 255) {

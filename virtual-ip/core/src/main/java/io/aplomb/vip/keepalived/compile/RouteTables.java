@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -24,8 +24,8 @@ final class RouteTables {
         this.files = files;
     }
 
-    long number(Line line) throws Refusal {
-        Word word = line.take("a table");
+    long number(Line line) throws InvalidLineException {
+        ConfigToken word = line.take("a table");
         if (word.text().chars().allMatch(Character::isDigit)) {
             return line.integer(word, "the number of a table", 1, MAX_TABLE);
         }
@@ -43,8 +43,8 @@ final class RouteTables {
         if (names == null) {
             Map<String, Long> read =
                     new HashMap<>(Map.of("local", 255L, "main", MAIN, "default", 253L));
-            if (files.read(FILE) instanceof KeepalivedFiles.Content.Octets octets) {
-                String text = new String(octets.bytes().toArray(), StandardCharsets.UTF_8);
+            if (files.read(FILE) instanceof KeepalivedFiles.Content.Data content) {
+                String text = new String(content.bytes().toArray(), StandardCharsets.UTF_8);
                 text.lines().forEach(line -> add(line, read));
             }
             names = read;
@@ -53,9 +53,9 @@ final class RouteTables {
     }
 
     private static void add(String line, Map<String, Long> into) {
-        String[] words = line.replaceFirst("#.*", "").strip().split("\\s+");
-        if (words.length == 2 && words[0].length() <= 10 && words[0].matches("[0-9]+")) {
-            into.put(words[1], Long.parseLong(words[0]));
+        String[] fields = line.replaceFirst("#.*", "").strip().split("\\s+");
+        if (fields.length == 2 && fields[0].length() <= 10 && fields[0].matches("[0-9]+")) {
+            into.put(fields[1], Long.parseLong(fields[0]));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.Transport;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ final class RouterIdCheck {
     }
 
     private void report(@Nullable InstanceDraft draft, Instance other) {
-        Word at = draft == null ? null : draft.virtualRouterId;
+        ConfigToken at = draft == null ? null : draft.virtualRouterId;
         if (at != null) {
             diagnostics.error(
                     at.position(),

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.syntax.Term;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
@@ -15,16 +15,16 @@ final class Scripts {
     private Scripts() {}
 
     /** Parses {@code PROGRAM|"PROGRAM ARGUMENT ..." [USER [GROUP]]}. */
-    static Script withUser(Line line) throws Refusal {
+    static Script withUser(Line line) throws InvalidLineException {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         return script(line, term, line.hasNext() ? user(line) : null);
     }
 
     /** Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and rejects further tokens, because the program would otherwise run without its unquoted arguments. */
-    static Script alone(Line line) throws Refusal {
+    static Script withoutUser(Line line) throws InvalidLineException {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         if (line.hasNext()) {
-            Word extra = line.rest().getFirst();
+            ConfigToken extra = line.rest().getFirst();
             throw line.error(
                     extra,
                     "only '%s' would be run, without '%s'".formatted(term.word(), extra.text()),
@@ -33,26 +33,26 @@ final class Scripts {
         return script(line, term, null);
     }
 
-    private static Script script(Line line, Term term, @Nullable ScriptUser user) throws Refusal {
-        List<String> words = words(line, term);
-        if (words.isEmpty()) {
+    private static Script script(Line line, Term term, @Nullable ScriptUser user) throws InvalidLineException {
+        List<String> arguments = splitArguments(line, term);
+        if (arguments.isEmpty()) {
             throw line.error(term.word(), "the program name is empty");
         }
-        return new Script(words, user, term.word().position());
+        return new Script(arguments, user, term.word().position());
     }
 
     /** Parses {@code USER [GROUP]}. */
-    static ScriptUser user(Line line) throws Refusal {
+    static ScriptUser user(Line line) throws InvalidLineException {
         String user = line.take("a user").text();
         return new ScriptUser(user, line.hasNext() ? line.take("a group").text() : null);
     }
 
     /** Splits a command line at whitespace outside quotes. */
-    private static List<String> words(Line line, Term term) throws Refusal {
-        List<String> words = new ArrayList<>();
+    private static List<String> splitArguments(Line line, Term term) throws InvalidLineException {
+        List<String> arguments = new ArrayList<>();
         String text = term.decoded();
-        StringBuilder word = new StringBuilder();
-        boolean inWord = false;
+        StringBuilder argument = new StringBuilder();
+        boolean inArgument = false;
         char quote = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -60,35 +60,35 @@ final class Scripts {
                 if (c == quote) {
                     quote = 0;
                 } else {
-                    word.append(c);
+                    argument.append(c);
                 }
             } else if (c == '\'' || c == '"') {
                 quote = c;
-                inWord = true;
+                inArgument = true;
             } else if (c == ' ' || c == '\t' || c == '\n') {
-                if (inWord) {
-                    words.add(word.toString());
+                if (inArgument) {
+                    arguments.add(argument.toString());
                 }
-                word.setLength(0);
-                inWord = false;
+                argument.setLength(0);
+                inArgument = false;
             } else {
-                word.append(c);
-                inWord = true;
+                argument.append(c);
+                inArgument = true;
             }
         }
         if (quote != 0) {
             throw line.error(term.word(), "unterminated quote in the command line");
         }
-        if (inWord) {
-            words.add(word.toString());
+        if (inArgument) {
+            arguments.add(argument.toString());
         }
-        return words;
+        return arguments;
     }
 
     /** Returns the script with the given user, unless it already has one. */
-    static @Nullable Script as(@Nullable Script script, @Nullable ScriptUser user) {
+    static @Nullable Script withDefaultUser(@Nullable Script script, @Nullable ScriptUser user) {
         return script == null || script.user() != null || user == null
                 ? script
-                : new Script(script.words(), user, script.position());
+                : new Script(script.command(), user, script.position());
     }
 }

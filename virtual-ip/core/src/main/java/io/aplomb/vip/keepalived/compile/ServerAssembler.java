@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.keepalived.compile.CheckerDraft.PageDraft;
 import io.aplomb.vip.model.Checker;
@@ -59,8 +59,8 @@ final class ServerAssembler {
                 new VirtualServer.Quorum(
                         draft.quorum,
                         draft.hysteresis,
-                        Scripts.as(draft.quorumUp, drafts.global.scriptUser),
-                        Scripts.as(draft.quorumDown, drafts.global.scriptUser)),
+                        Scripts.withDefaultUser(draft.quorumUp, drafts.global.scriptUser),
+                        Scripts.withDefaultUser(draft.quorumDown, drafts.global.scriptUser)),
                 draft.timing.isAlpha(),
                 draft.omega,
                 draft.suspendWithoutAddress,
@@ -84,13 +84,13 @@ final class ServerAssembler {
     }
 
     private List<Service> services(VirtualServerDraft draft) {
-        Word groupName = draft.groupName;
+        ConfigToken groupName = draft.groupName;
         if (groupName == null) {
             return List.of(withFamily(Objects.requireNonNull(draft.service), draft));
         }
         List<Service> group = drafts.serverGroups.get(groupName.text());
         if (group == null) {
-            TrackResolver.missing(
+            TrackResolver.reportUndeclared(
                     groupName, "virtual_server_group", drafts.serverGroups.keySet(), diagnostics);
             return List.of();
         }
@@ -126,7 +126,7 @@ final class ServerAssembler {
                     "the virtual server has no lb_kind: NAT is assumed",
                     "write lb_kind NAT, DR or TUN");
         }
-        Word hysteresis = draft.hysteresisWord;
+        ConfigToken hysteresis = draft.hysteresisWord;
         if (hysteresis != null && draft.hysteresis >= draft.quorum) {
             error(hysteresis, "hysteresis must be below quorum, or the quorum would never be lost");
         }
@@ -186,7 +186,7 @@ final class ServerAssembler {
     }
 
     private static VirtualServer.@Nullable SorryServer sorryServer(VirtualServerDraft draft) {
-        Word at = draft.sorryWord;
+        ConfigToken at = draft.sorryWord;
         IpAddress address = draft.sorryAddress;
         if (at == null || address == null) {
             return null;
@@ -199,10 +199,10 @@ final class ServerAssembler {
                 at.position());
     }
 
-    private RealServer realServer(VirtualServerDraft above, RealServerDraft draft) {
+    private RealServer realServer(VirtualServerDraft parent, RealServerDraft draft) {
         List<Checker> checkers = new ArrayList<>();
         for (CheckerDraft checker : draft.checkers) {
-            Checker built = checker(above, draft, checker);
+            Checker built = checker(parent, draft, checker);
             if (built != null) {
                 checkers.add(built);
             }
@@ -211,12 +211,12 @@ final class ServerAssembler {
                 draft.address,
                 draft.port,
                 draft.weight,
-                forwarding(above, draft),
-                Objects.requireNonNullElse(draft.inhibitOnFailure, above.inhibitOnFailure),
+                forwarding(parent, draft),
+                Objects.requireNonNullElse(draft.inhibitOnFailure, parent.inhibitOnFailure),
                 draft.upperThreshold,
                 draft.lowerThreshold,
-                Scripts.as(draft.notifyUp, drafts.global.scriptUser),
-                Scripts.as(draft.notifyDown, drafts.global.scriptUser),
+                Scripts.withDefaultUser(draft.notifyUp, drafts.global.scriptUser),
+                Scripts.withDefaultUser(draft.notifyDown, drafts.global.scriptUser),
                 Objects.requireNonNullElse(
                         draft.mail, GlobalAssembler.mailsOfRealServers(drafts.global)),
                 checkers,
@@ -225,7 +225,7 @@ final class ServerAssembler {
 
     private @Nullable Checker checker(
             VirtualServerDraft virtual, RealServerDraft real, CheckerDraft draft) {
-        TimingDraft timing = draft.timing.over(real.timing).over(virtual.timing);
+        TimingDraft timing = draft.timing.inheritFrom(real.timing).inheritFrom(virtual.timing);
         boolean logAll = drafts.global.checkersLogAllFailures;
         return switch (draft.kind) {
             case TCP_CHECK ->
@@ -279,7 +279,7 @@ final class ServerAssembler {
     }
 
     private @Nullable Checker misc(CheckerDraft draft, Checker.Timing timing) {
-        Script script = Scripts.as(Scripts.as(draft.script, draft.user), drafts.global.scriptUser);
+        Script script = Scripts.withDefaultUser(Scripts.withDefaultUser(draft.script, draft.user), drafts.global.scriptUser);
         if (script == null) {
             diagnostics.error(
                     draft.position,
@@ -304,7 +304,7 @@ final class ServerAssembler {
                 timing.connectTimeoutNs());
     }
 
-    private void error(Word at, String message) {
+    private void error(ConfigToken at, String message) {
         diagnostics.error(at.position(), at.width(), message);
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.InvalidLineException;
 import io.aplomb.vip.model.Checker;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ final class TimingDraft {
                 "warmup",
                 (line, draft) -> of.apply(draft).warmupNs = line.seconds("s", 0, MAX_SECONDS));
         registry.on("retry", (line, draft) -> of.apply(draft).retries = retries(line));
-        registry.on("alpha", (line, draft) -> of.apply(draft).alpha = line.truth());
+        registry.on("alpha", (line, draft) -> of.apply(draft).alpha = line.booleanValue());
         if (connects) {
             registry.on(
                     "connect_timeout",
@@ -59,23 +59,23 @@ final class TimingDraft {
 
     static <D> void registerLogging(Registry<D> registry, Function<D, TimingDraft> of) {
         registry.on(
-                "log_all_failures", (line, draft) -> of.apply(draft).logAllFailures = line.truth());
+                "log_all_failures", (line, draft) -> of.apply(draft).logAllFailures = line.booleanValue());
     }
 
-    private static int retries(Line line) throws Refusal {
+    private static int retries(Line line) throws InvalidLineException {
         return (int) line.integer("a number of tries", 0, MAX_RETRIES);
     }
 
     /** Returns these settings with unset values inherited from the parent. */
-    TimingDraft over(TimingDraft above) {
+    TimingDraft inheritFrom(TimingDraft parent) {
         TimingDraft merged = new TimingDraft();
-        merged.delayNs = or(delayNs, above.delayNs);
-        merged.connectTimeoutNs = or(connectTimeoutNs, above.connectTimeoutNs);
-        merged.retries = or(retries, above.retries);
-        merged.retryDelayNs = or(retryDelayNs, above.retryDelayNs);
-        merged.warmupNs = or(warmupNs, above.warmupNs);
-        merged.alpha = or(alpha, above.alpha);
-        merged.logAllFailures = or(logAllFailures, above.logAllFailures);
+        merged.delayNs = or(delayNs, parent.delayNs);
+        merged.connectTimeoutNs = or(connectTimeoutNs, parent.connectTimeoutNs);
+        merged.retries = or(retries, parent.retries);
+        merged.retryDelayNs = or(retryDelayNs, parent.retryDelayNs);
+        merged.warmupNs = or(warmupNs, parent.warmupNs);
+        merged.alpha = or(alpha, parent.alpha);
+        merged.logAllFailures = or(logAllFailures, parent.logAllFailures);
         return merged;
     }
 
@@ -99,7 +99,7 @@ final class TimingDraft {
                 logAllFailures == null ? logAllByDefault : logAllFailures);
     }
 
-    private static <T> @Nullable T or(@Nullable T own, @Nullable T above) {
-        return own == null ? above : own;
+    private static <T> @Nullable T or(@Nullable T own, @Nullable T parent) {
+        return own == null ? parent : own;
     }
 }

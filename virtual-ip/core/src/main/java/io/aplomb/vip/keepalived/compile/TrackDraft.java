@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,10 +19,10 @@ final class TrackDraft {
         FILE(254),
         PROCESS(254);
 
-        private final int most;
+        private final int maxWeight;
 
-        Kind(int most) {
-            this.most = most;
+        Kind(int maxWeight) {
+            this.maxWeight = maxWeight;
         }
 
         String keyword() {
@@ -41,7 +41,7 @@ final class TrackDraft {
     }
 
     /** Reference to a tracked item. @param weight null for the item's default */
-    record Item(Word name, @Nullable Integer weight, @Nullable Boolean reverse) {}
+    record Item(ConfigToken name, @Nullable Integer weight, @Nullable Boolean reverse) {}
 
     /** Draft that has tracked items. */
     interface Owner {
@@ -66,14 +66,14 @@ final class TrackDraft {
         }
     }
 
-    private void read(Line line, Kind kind) throws Refusal {
-        Word name = line.take("a name");
+    private void read(Line line, Kind kind) throws InvalidLineException {
+        ConfigToken name = line.take("a name");
         Integer weight = null;
         Boolean reverse = null;
         while (line.hasNext()) {
-            Word option = line.take("an option");
+            ConfigToken option = line.take("an option");
             switch (option.text()) {
-                case "weight" -> weight = (int) line.integer("a weight", -kind.most, kind.most);
+                case "weight" -> weight = (int) line.integer("a weight", -kind.maxWeight, kind.maxWeight);
                 case "reverse" -> reverse = true;
                 case "noreverse", "no_reverse" -> reverse = false;
                 default -> throw line.unknown(option, "option", List.of("weight", "reverse"));

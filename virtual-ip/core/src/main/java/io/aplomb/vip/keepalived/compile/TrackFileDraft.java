@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.TrackFile;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +12,12 @@ final class TrackFileDraft {
 
     private static final int MAX_WEIGHT = Integer.MAX_VALUE;
 
-    final Word name;
+    final ConfigToken name;
     private @Nullable String path;
     private Weights.Weight weight = new Weights.Weight(1, false);
     private TrackFile.@Nullable InitialValue initial;
 
-    TrackFileDraft(Word name) {
+    TrackFileDraft(ConfigToken name) {
         this.name = name;
     }
 
@@ -29,7 +29,7 @@ final class TrackFileDraft {
         return registry;
     }
 
-    private static void initial(Line line, TrackFileDraft draft) throws Refusal {
+    private static void initial(Line line, TrackFileDraft draft) throws InvalidLineException {
         long value = 0;
         boolean overwrite = false;
         while (line.hasNext()) {

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.TrackProcess;
 import io.aplomb.vip.model.TrackProcess.ParameterMatch;
@@ -15,7 +15,7 @@ final class TrackProcessDraft {
     private static final int MAX_QUORUM = 65_535;
     private static final double MAX_DELAY_SECONDS = 3_600;
 
-    final Word name;
+    final ConfigToken name;
     private final List<String> command = new ArrayList<>();
     private @Nullable ParameterMatch match;
     private boolean fullCommand;
@@ -25,11 +25,11 @@ final class TrackProcessDraft {
 
     private int quorum = 1;
     private int quorumMax = Integer.MAX_VALUE;
-    private @Nullable Word quorumMaxWord;
+    private @Nullable ConfigToken quorumMaxWord;
     private long forkDelayNs;
     private long terminateDelayNs;
 
-    TrackProcessDraft(Word name) {
+    TrackProcessDraft(ConfigToken name) {
         this.name = name;
     }
 
@@ -47,7 +47,7 @@ final class TrackProcessDraft {
         registry.on(
                 "param_match",
                 (line, draft) -> {
-                    Word word = line.take("initial or partial");
+                    ConfigToken word = line.take("initial or partial");
                     draft.match =
                             switch (word.text()) {
                                 case "initial" -> ParameterMatch.INITIAL;
@@ -98,8 +98,8 @@ final class TrackProcessDraft {
             return null;
         }
         // A maximum of 0 means that the process must not run, so the minimum does not apply.
-        int least = quorumMax == 0 ? 0 : quorum;
-        if (quorumMaxWord != null && least > quorumMax) {
+        int minCount = quorumMax == 0 ? 0 : quorum;
+        if (quorumMaxWord != null && minCount > quorumMax) {
             diagnostics.error(
                     quorumMaxWord.position(),
                     quorumMaxWord.width(),
@@ -114,7 +114,7 @@ final class TrackProcessDraft {
                 fullCommand || !parameters.isEmpty() || match != null,
                 weight.value(),
                 weight.reverse(),
-                least,
+                minCount,
                 quorumMax,
                 forkDelayNs,
                 terminateDelayNs,

@@ -2,7 +2,7 @@ package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.compile.TrackDraft.Item;
 import io.aplomb.vip.keepalived.compile.TrackDraft.Kind;
 import io.aplomb.vip.model.Track;
@@ -55,31 +55,31 @@ final class TrackResolver {
                 group.members.stream()
                         .map(member -> instances.get(member.text()))
                         .anyMatch(member -> member != null && member.priority == OWNER_PRIORITY);
-        @Nullable String obstacle = owner ? "a member has priority 255, which never changes" : null;
-        return tracking(group.tracking, obstacle, null, null);
+        @Nullable String ignoreReason = owner ? "a member has priority 255, which never changes" : null;
+        return tracking(group.tracking, ignoreReason, null, null);
     }
 
     Tracking ofInstance(InstanceDraft instance, @Nullable GroupDraft group) {
-        String obstacle = null;
+        String ignoreReason = null;
         if (instance.priority == OWNER_PRIORITY) {
-            obstacle = "the priority 255 never changes";
+            ignoreReason = "the priority 255 never changes";
         } else if (group != null && !group.weightsCount) {
-            obstacle =
+            ignoreReason =
                     "the instances of the group '%s' must agree; track it in the group"
                             .formatted(group.name.text());
         }
         return tracking(
                 instance.tracking,
-                obstacle,
+                ignoreReason,
                 group == null ? null : group.tracking,
                 instance.interfaceWord);
     }
 
     private Tracking tracking(
             TrackDraft draft,
-            @Nullable String obstacle,
+            @Nullable String ignoreReason,
             @Nullable TrackDraft group,
-            @Nullable Word ownInterface) {
+            @Nullable ConfigToken ownInterface) {
         Map<Kind, List<Track>> tracks = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
             List<Track> resolved = new ArrayList<>();
@@ -88,7 +88,7 @@ final class TrackResolver {
                 if (track != null
                         && !isOwn(kind, item, ownInterface)
                         && !isOfGroup(kind, item, group)
-                        && !isObstructed(item, track, obstacle)) {
+                        && !isWeightIgnored(item, track, ignoreReason)) {
                     resolved.add(track);
                 }
             }
@@ -107,7 +107,7 @@ final class TrackResolver {
         if (kind != Kind.INTERFACE) {
             Set<String> names = declared.getOrDefault(kind, Set.of());
             if (!names.contains(item.name().text())) {
-                missing(item.name(), kind.declaredBy(), names, diagnostics);
+                reportUndeclared(item.name(), kind.declaredBy(), names, diagnostics);
                 return null;
             }
             // An invalid declaration has no weight, and its error has already been reported.
@@ -122,7 +122,7 @@ final class TrackResolver {
                 item.name().position());
     }
 
-    private boolean isOwn(Kind kind, Item item, @Nullable Word ownInterface) {
+    private boolean isOwn(Kind kind, Item item, @Nullable ConfigToken ownInterface) {
         if (kind != Kind.INTERFACE
                 || ownInterface == null
                 || !item.name().is(ownInterface.text())) {
@@ -143,13 +143,13 @@ final class TrackResolver {
         return both;
     }
 
-    private boolean isObstructed(Item item, Track track, @Nullable String obstacle) {
-        if (obstacle == null || track.isFaultWhenDown()) {
+    private boolean isWeightIgnored(Item item, Track track, @Nullable String ignoreReason) {
+        if (ignoreReason == null || track.isFaultWhenDown()) {
             return false;
         }
         warn(
                 item,
-                "'%s' has a weight and is not tracked: %s".formatted(item.name().text(), obstacle),
+                "'%s' has a weight and is not tracked: %s".formatted(item.name().text(), ignoreReason),
                 "write weight 0 if its failure should cause the fault state");
         return true;
     }
@@ -159,7 +159,7 @@ final class TrackResolver {
     }
 
     /** Reports a reference to an undeclared name. */
-    static void missing(Word at, String what, Collection<String> known, Diagnostics diagnostics) {
+    static void reportUndeclared(ConfigToken at, String what, Collection<String> known, Diagnostics diagnostics) {
         String message = "no %s '%s'".formatted(what, at.text());
         Suggestions.nearest(at.text(), known)
                 .ifPresentOrElse(

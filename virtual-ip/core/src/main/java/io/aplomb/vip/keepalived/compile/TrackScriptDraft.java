@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
@@ -15,7 +15,7 @@ final class TrackScriptDraft {
     private static final int MAX_RUNS = 10_000;
     private static final double MAX_SECONDS = 86_400;
 
-    final Word name;
+    final ConfigToken name;
     private @Nullable Script script;
     private boolean scriptRefused;
     private @Nullable ScriptUser user;
@@ -26,7 +26,7 @@ final class TrackScriptDraft {
     private int fall = 1;
     private boolean initiallyFailed;
 
-    TrackScriptDraft(Word name) {
+    TrackScriptDraft(ConfigToken name) {
         this.name = name;
     }
 
@@ -36,7 +36,7 @@ final class TrackScriptDraft {
                 "script",
                 (line, draft) -> {
                     draft.scriptRefused = true;
-                    draft.script = Scripts.alone(line);
+                    draft.script = Scripts.withoutUser(line);
                 });
         registry.on("user", (line, draft) -> draft.user = Scripts.user(line));
         registry.on(
@@ -69,7 +69,7 @@ final class TrackScriptDraft {
                     "write script \"PROGRAM ARGUMENT ...\"");
             return null;
         }
-        Script resolved = Objects.requireNonNull(Scripts.as(Scripts.as(script, user), globalUser));
+        Script resolved = Objects.requireNonNull(Scripts.withDefaultUser(Scripts.withDefaultUser(script, user), globalUser));
         return new TrackScript(
                 name.text(),
                 resolved,

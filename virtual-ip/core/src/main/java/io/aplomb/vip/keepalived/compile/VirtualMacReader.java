@@ -1,8 +1,8 @@
 package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.base.Bytes;
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -21,12 +21,12 @@ final class VirtualMacReader {
         registry.on("vmac_xmit_base", (line, draft) -> draft.xmitBaseWord = line.keyword());
     }
 
-    private static void read(Line line, InstanceDraft draft) throws Refusal {
+    private static void read(Line line, InstanceDraft draft) throws InvalidLineException {
         draft.vmacWord = line.keyword();
         while (line.hasNext()) {
-            Word word = line.take("a name or a MAC address");
+            ConfigToken word = line.take("a name or a MAC address");
             if (MAC.matcher(word.text()).matches()) {
-                draft.vmacAddress = octets(line, word);
+                draft.vmacAddress = parseMac(line, word);
             } else if (draft.vmacName == null) {
                 draft.vmacName = name(line, word);
             } else {
@@ -38,7 +38,7 @@ final class VirtualMacReader {
         }
     }
 
-    private static String name(Line line, Word word) throws Refusal {
+    private static String name(Line line, ConfigToken word) throws InvalidLineException {
         String text = word.text();
         boolean valid =
                 !text.isEmpty()
@@ -53,15 +53,15 @@ final class VirtualMacReader {
         return text;
     }
 
-    private static Bytes octets(Line line, Word word) throws Refusal {
+    private static Bytes parseMac(Line line, ConfigToken word) throws InvalidLineException {
         String[] parts = word.text().split("[:-]");
-        byte[] octets = new byte[parts.length];
+        byte[] bytes = new byte[parts.length];
         for (int i = 0; i < parts.length; i++) {
-            octets[i] = (byte) HexFormat.fromHexDigits(parts[i]);
+            bytes[i] = (byte) HexFormat.fromHexDigits(parts[i]);
         }
-        if ((octets[0] & 1) != 0) {
+        if ((bytes[0] & 1) != 0) {
             throw line.error(word, "'%s' is a multicast address".formatted(word.text()));
         }
-        return Bytes.of(octets);
+        return Bytes.of(bytes);
     }
 }

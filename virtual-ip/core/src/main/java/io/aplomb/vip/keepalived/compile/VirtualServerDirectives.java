@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.vip.keepalived.keyword.Scope;
@@ -33,9 +33,9 @@ final class VirtualServerDirectives {
         quorum();
         sorry();
         virtual.on("virtualhost", (line, draft) -> draft.virtualHost = line.take("a name").text());
-        virtual.on("smtp_alert", (line, draft) -> draft.mail = line.truth());
+        virtual.on("smtp_alert", (line, draft) -> draft.mail = line.booleanValue());
         virtual.on("ha_suspend", (_, draft) -> draft.suspendWithoutAddress = true);
-        virtual.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.truth());
+        virtual.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
         virtual.on("real_server", this::realServer);
         TimingDraft.register(virtual, draft -> draft.timing, true);
         TimingDraft.registerOldName(virtual, draft -> draft.timing);
@@ -61,16 +61,16 @@ final class VirtualServerDirectives {
                         .toList());
     }
 
-    VirtualServerDraft read(Line line) throws Refusal {
+    VirtualServerDraft read(Line line) throws InvalidLineException {
         VirtualServerDraft draft = head(line);
         blocks.read(line, virtual, draft);
         return draft;
     }
 
-    private static VirtualServerDraft head(Line line) throws Refusal {
-        Word first = line.take("an address, fwmark or group");
+    private static VirtualServerDraft head(Line line) throws InvalidLineException {
+        ConfigToken first = line.take("an address, fwmark or group");
         if (first.is("group")) {
-            Word name = line.take("the name of a group");
+            ConfigToken name = line.take("the name of a group");
             return new VirtualServerDraft(name, "group " + name.text(), null, name);
         }
         if (first.is("fwmark")) {
@@ -85,13 +85,13 @@ final class VirtualServerDirectives {
                 first, name, new Service.Addresses(address, address, port), null);
     }
 
-    private static int port(Line line) throws Refusal {
+    private static int port(Line line) throws InvalidLineException {
         return (int) line.integer("a port", 0, 65_535);
     }
 
     /** Parses an entry of {@code virtual_server_group}. */
-    static void groupItem(Line line, List<Service> into) throws Refusal {
-        Word word = line.take("an address, a range or fwmark");
+    static void groupItem(Line line, List<Service> into) throws InvalidLineException {
+        ConfigToken word = line.take("an address, a range or fwmark");
         if (word.is("fwmark")) {
             long mark = line.integer("a mark", 0, MAX_MARK);
             boolean v6 = line.takeIf("inet6");
@@ -104,7 +104,7 @@ final class VirtualServerDirectives {
     }
 
     /** Parses {@code A}, {@code A-LAST}, {@code A-B} or {@code NETWORK/BITS}. */
-    private static IpAddress[] range(Line line, Word word) throws Refusal {
+    private static IpAddress[] range(Line line, ConfigToken word) throws InvalidLineException {
         String text = word.text();
         if (text.indexOf('/') >= 0) {
             return network(line, word);
@@ -121,8 +121,8 @@ final class VirtualServerDirectives {
         IpAddress last = IpAddress.parse(end);
         if (last == null) {
             String full = first.toString();
-            char divider = first.v6() ? ':' : '.';
-            last = IpAddress.parse(full.substring(0, full.lastIndexOf(divider) + 1) + end);
+            char separator = first.v6() ? ':' : '.';
+            last = IpAddress.parse(full.substring(0, full.lastIndexOf(separator) + 1) + end);
         }
         if (last == null || last.v6() != first.v6() || last.compareTo(first) < 0) {
             throw line.error(word, "'%s' is not a range of addresses".formatted(text));
@@ -130,7 +130,7 @@ final class VirtualServerDirectives {
         return new IpAddress[] {first, last};
     }
 
-    private static IpAddress[] network(Line line, Word word) throws Refusal {
+    private static IpAddress[] network(Line line, ConfigToken word) throws InvalidLineException {
         IpNetwork network = IpNetwork.parse(word.text());
         if (network == null || network.address().v6()) {
             throw line.error(
@@ -165,7 +165,7 @@ final class VirtualServerDirectives {
         virtual.on(
                 "ip_family",
                 (line, draft) -> {
-                    Word word = line.take("inet or inet6");
+                    ConfigToken word = line.take("inet or inet6");
                     if (!word.is("inet") && !word.is("inet6")) {
                         throw line.unknown(word, "family", List.of("inet", "inet6"));
                     }
@@ -173,20 +173,20 @@ final class VirtualServerDirectives {
                 });
     }
 
-    private void scheduler(Line line, VirtualServerDraft draft) throws Refusal {
-        Word word = line.take("a scheduler");
-        if (!blocks.known(Scope.SCHEDULER, word)) {
-            throw new Refusal();
+    private void scheduler(Line line, VirtualServerDraft draft) throws InvalidLineException {
+        ConfigToken word = line.take("a scheduler");
+        if (!blocks.checkKeyword(Scope.SCHEDULER, word)) {
+            throw new InvalidLineException();
         }
         draft.scheduler = VirtualServer.Scheduler.valueOf(word.text().toUpperCase(Locale.ROOT));
     }
 
-    private static Forwarding forwarding(Line line) throws Refusal {
-        Word word = line.peek();
+    private static Forwarding forwarding(Line line) throws InvalidLineException {
+        ConfigToken word = line.peek();
         Forwarding forwarding = line.constant(Forwarding.class, "forwarding method");
         if (forwarding == Forwarding.TUN && line.hasNext() && word != null) {
             line.take("type");
-            Word type = line.take("a type of tunnel");
+            ConfigToken type = line.take("a type of tunnel");
             if (!type.is("ipip")) {
                 throw line.error(
                         type,
@@ -210,12 +210,12 @@ final class VirtualServerDirectives {
         virtual.on(
                 "persistence_granularity",
                 (line, draft) -> {
-                    Word word = line.take("a mask");
+                    ConfigToken word = line.take("a mask");
                     draft.persistenceBits = maskBits(line, word);
                 });
     }
 
-    private static int maskBits(Line line, Word word) throws Refusal {
+    private static int maskBits(Line line, ConfigToken word) throws InvalidLineException {
         if (word.text().chars().allMatch(Character::isDigit)) {
             return (int) line.integer(word, "a prefix length", 1, 128);
         }
@@ -238,7 +238,7 @@ final class VirtualServerDirectives {
                 });
         virtual.on("quorum_up", (line, draft) -> draft.quorumUp = Scripts.withUser(line));
         virtual.on("quorum_down", (line, draft) -> draft.quorumDown = Scripts.withUser(line));
-        virtual.on("omega", (line, draft) -> draft.omega = line.truth());
+        virtual.on("omega", (line, draft) -> draft.omega = line.booleanValue());
     }
 
     private void sorry() {
@@ -255,14 +255,14 @@ final class VirtualServerDirectives {
                 (line, draft) -> draft.sorryForwarding = forwarding(line));
     }
 
-    private void realServer(Line line, VirtualServerDraft draft) throws Refusal {
+    private void realServer(Line line, VirtualServerDraft draft) throws InvalidLineException {
         IpAddress address = line.address("an address");
         int port = line.hasNext() ? port(line) : 0;
         RealServerDraft server = new RealServerDraft(address, port, line.position());
-        boolean twice =
+        boolean duplicate =
                 draft.realServers.stream()
                         .anyMatch(other -> other.address.equals(address) && other.port == port);
-        if (twice) {
+        if (duplicate) {
             throw line.error(
                     line.keyword(), "real_server %s %d is defined twice".formatted(address, port));
         }
@@ -282,9 +282,9 @@ final class VirtualServerDirectives {
         real.on(
                 "lthreshold",
                 (line, draft) -> draft.lowerThreshold = line.integer("connections", 0, MAX_MARK));
-        real.on("smtp_alert", (line, draft) -> draft.mail = line.truth());
+        real.on("smtp_alert", (line, draft) -> draft.mail = line.booleanValue());
         real.on("virtualhost", (line, draft) -> draft.virtualHost = line.take("a name").text());
-        real.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.truth());
+        real.on("inhibit_on_failure", (line, draft) -> draft.inhibitOnFailure = line.booleanValue());
         TimingDraft.register(real, draft -> draft.timing, true);
         TimingDraft.registerOldName(real, draft -> draft.timing);
         checkers.register(real);

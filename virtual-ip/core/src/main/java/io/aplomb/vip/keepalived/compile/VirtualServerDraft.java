@@ -1,6 +1,6 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.VirtualServer;
@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Parsed {@code virtual_server} block. */
 final class VirtualServerDraft {
 
-    final Word at;
+    final ConfigToken at;
     final String name;
 
     /** Address or mark of the service, or null if a group defines them. */
     final VirtualServer.@Nullable Service service;
 
-    final @Nullable Word groupName;
+    final @Nullable ConfigToken groupName;
 
     VirtualServer.@Nullable Protocol protocol;
     VirtualServer.Scheduler scheduler = VirtualServer.Scheduler.WLC;
@@ -29,14 +29,14 @@ final class VirtualServerDraft {
     long persistenceNs;
     @Nullable Integer persistenceBits;
     boolean v6Mark;
-    @Nullable Word sorryWord;
+    @Nullable ConfigToken sorryWord;
     @Nullable IpAddress sorryAddress;
     int sorryPort;
     boolean sorryInhibit;
     VirtualServer.@Nullable Forwarding sorryForwarding;
     long quorum = 1;
     long hysteresis;
-    @Nullable Word hysteresisWord;
+    @Nullable ConfigToken hysteresisWord;
     @Nullable Script quorumUp;
     @Nullable Script quorumDown;
     boolean omega;
@@ -48,10 +48,10 @@ final class VirtualServerDraft {
     final List<RealServerDraft> realServers = new ArrayList<>();
 
     VirtualServerDraft(
-            Word at,
+            ConfigToken at,
             String name,
             VirtualServer.@Nullable Service service,
-            @Nullable Word groupName) {
+            @Nullable ConfigToken groupName) {
         this.at = at;
         this.name = name;
         this.service = service;

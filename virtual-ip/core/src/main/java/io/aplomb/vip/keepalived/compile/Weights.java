@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.compile;
 
-import io.aplomb.base.config.Refusal;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 
 /** Parser for the {@code weight N [reverse]} setting of tracked items. */
@@ -12,12 +12,12 @@ final class Weights {
     /** Weight with its {@code reverse} flag. */
     record Weight(int value, boolean reverse) {}
 
-    static Weight read(Line line, int most) throws Refusal {
-        int value = (int) line.integer("a weight", -most, most);
+    static Weight read(Line line, int max) throws InvalidLineException {
+        int value = (int) line.integer("a weight", -max, max);
         if (!line.hasNext()) {
             return new Weight(value, false);
         }
-        Word option = line.take("reverse");
+        ConfigToken option = line.take("reverse");
         return switch (option.text()) {
             case "reverse" -> new Weight(value, true);
             case "noreverse", "no_reverse" -> new Weight(value, false);

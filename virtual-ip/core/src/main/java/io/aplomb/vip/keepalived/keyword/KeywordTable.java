@@ -54,10 +54,10 @@ public final class KeywordTable {
                 continue;
             }
             Keyword keyword = row(lines.get(i), "line " + (i + 1) + ": ");
-            Keyword twice =
+            Keyword duplicate =
                     rows.computeIfAbsent(keyword.scope(), scope -> new LinkedHashMap<>())
                             .put(keyword.name(), keyword);
-            Check.argument(twice == null, "line " + (i + 1) + ": " + keyword.name() + " twice");
+            Check.argument(duplicate == null, "line " + (i + 1) + ": " + keyword.name() + " twice");
         }
         return new KeywordTable(rows);
     }

@@ -45,8 +45,8 @@ public final class ConfigReader {
             String path, KeepalivedFiles files, LoadOptions options, Diagnostics diagnostics) {
         ConfigReader reader = new ConfigReader(files, options, diagnostics);
         switch (files.read(path)) {
-            case KeepalivedFiles.Content.Octets octets -> {
-                reader.readFile(path, octets.bytes(), IncludeChecks.NONE, 0);
+            case KeepalivedFiles.Content.Data data -> {
+                reader.readFile(path, data.bytes(), IncludeChecks.NONE, 0);
             }
             case KeepalivedFiles.Content.Unreadable unreadable ->
                     diagnostics.error(
@@ -89,17 +89,17 @@ public final class ConfigReader {
     /** Processes a line and returns the include checks that apply to the next one. */
     private IncludeChecks readLine(SourceText written, IncludeChecks checks, int depth) {
         SourceText line = written.strip();
-        boolean goesOn = line.text().endsWith("\\");
-        SourceText content = goesOn ? line.part(0, line.length() - 1) : line;
+        boolean continued = line.text().endsWith("\\");
+        SourceText content = continued ? line.part(0, line.length() - 1) : line;
         content = withoutComment(content).strip();
         if (!definition.isEmpty()) {
             definition.add(content);
-            if (!goesOn) {
+            if (!continued) {
                 endDefinition();
             }
             return checks;
         }
-        if (goesOn && LineExpander.beginsDefinition(content)) {
+        if (continued && LineExpander.beginsDefinition(content)) {
             definition.add(content);
             return checks;
         }
@@ -152,8 +152,8 @@ public final class ConfigReader {
         }
         for (String path : paths) {
             switch (files.read(path)) {
-                case KeepalivedFiles.Content.Octets octets ->
-                        readFile(path, octets.bytes(), inherited, depth + 1);
+                case KeepalivedFiles.Content.Data data ->
+                        readFile(path, data.bytes(), inherited, depth + 1);
                 case KeepalivedFiles.Content.Unreadable unreadable ->
                         wanted.reportUnreadable(
                                 term.word(), path, unreadable.reason(), diagnostics);

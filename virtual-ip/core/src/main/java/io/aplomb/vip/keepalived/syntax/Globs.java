@@ -92,7 +92,7 @@ final class Globs {
             boolean listed =
                     slash >= 0
                             || files.list(directory.isEmpty() ? "." : directory).contains(name)
-                            || files.read(path) instanceof KeepalivedFiles.Content.Octets;
+                            || files.read(path) instanceof KeepalivedFiles.Content.Data;
             if (listed) {
                 next(path, slash >= 0, further, found);
             }

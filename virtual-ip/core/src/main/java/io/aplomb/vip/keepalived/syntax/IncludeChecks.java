@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
             if (!(token instanceof Token.Text(Term term))) {
                 continue;
             }
-            Word word = term.word();
+            ConfigToken word = term.word();
             boolean signed = word.text().startsWith("+") || word.text().startsWith("-");
             IncludeChecks next =
                     checks.with(
@@ -65,19 +65,19 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
     }
 
     /** Reports a missing file even if it is not an error, whereas keepalived skips it silently. */
-    void reportMissing(Word at, String pattern, Diagnostics diagnostics) {
+    void reportMissing(ConfigToken at, String pattern, Diagnostics diagnostics) {
         boolean wild = Globs.hasWildcards(pattern);
         boolean error = wild ? wildcardMatch : match;
         error |= braceMatch && pattern.contains("{");
         report(at, "no file matches '%s'".formatted(pattern), error, wild, diagnostics);
     }
 
-    void reportUnreadable(Word at, String path, String reason, Diagnostics diagnostics) {
+    void reportUnreadable(ConfigToken at, String path, String reason, Diagnostics diagnostics) {
         report(at, "cannot read '%s': %s".formatted(path, reason), readable, false, diagnostics);
     }
 
     private static void report(
-            Word at, String message, boolean error, boolean harmless, Diagnostics diagnostics) {
+            ConfigToken at, String message, boolean error, boolean harmless, Diagnostics diagnostics) {
         if (error) {
             diagnostics.error(at.position(), at.width(), message);
         } else if (harmless) {

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import io.aplomb.vip.keepalived.LoadOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ final class LineExpander {
                 parameters.define(name, List.of(line.from(equals + 1).strip()));
                 return;
             }
-            if (Repetition.begins(line.text())) {
+            if (Repetition.startsWithRepetition(line.text())) {
                 repeat(line, depth);
                 return;
             }
@@ -103,7 +103,7 @@ final class LineExpander {
                 return;
             }
             if (use.value().size() > 1) {
-                putIn(line, use, depth);
+                substituteLines(line, use, depth);
                 return;
             }
             String value = use.value().isEmpty() ? "" : use.value().getFirst().text();
@@ -122,7 +122,7 @@ final class LineExpander {
     }
 
     /** Substitutes a multi-line definition into a line. */
-    private void putIn(SourceText line, Parameters.Use use, int depth) {
+    private void substituteLines(SourceText line, Parameters.Use use, int depth) {
         List<SourceText> body = use.value();
         String before = line.text().substring(0, use.from());
         String after = line.text().substring(use.to());
@@ -147,9 +147,9 @@ final class LineExpander {
         List<@Nullable List<SourceText>> saved = new ArrayList<>();
         names.forEach(name -> saved.add(parameters.valueOf(name)));
         SourceText rest = written.from(repetition.end());
-        for (List<String> turn : repetition.turns()) {
+        for (List<String> iteration : repetition.iterations()) {
             for (int i = 0; i < names.size(); i++) {
-                SourceText value = written.replace(0, written.length(), turn.get(i));
+                SourceText value = written.replace(0, written.length(), iteration.get(i));
                 parameters.define(names.get(i), List.of(value));
             }
             if (lines > MAX_LINES || exhausted) {
@@ -181,20 +181,20 @@ final class LineExpander {
         SourceText rest = line;
         while (!rest.isEmpty() && rest.charAt(0) == '@') {
             boolean negated = rest.length() > 1 && rest.charAt(1) == '^';
-            int begin = negated ? 2 : 1;
-            int end = begin;
+            int start = negated ? 2 : 1;
+            int end = start;
             while (end < rest.length() && !SourceText.isBlank(rest.charAt(end))) {
                 end++;
             }
-            if (end == begin) {
+            if (end == start) {
                 diagnostics.warning(
                         rest.position(0),
-                        begin,
+                        start,
                         "a condition without an id is never true: the line is ignored",
                         "write the id right after the @");
                 return null;
             }
-            if (rest.text().substring(begin, end).equals(configId) == negated) {
+            if (rest.text().substring(start, end).equals(configId) == negated) {
                 return null;
             }
             rest = rest.from(end).strip();
@@ -223,7 +223,7 @@ final class LineExpander {
     }
 
     private void report(SourceText line, String problem) {
-        Word word = line.asWord();
+        ConfigToken word = line.asWord();
         diagnostics.error(word.position(), word.width(), problem);
     }
 

@@ -49,12 +49,12 @@ final class Parameters {
         String text = line.text();
         for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', dollar + 1)) {
             boolean braced = dollar + 1 < text.length() && text.charAt(dollar + 1) == '{';
-            int begin = braced ? dollar + 2 : dollar + 1;
-            int end = braced ? text.indexOf('}', begin) : endOfName(text, begin);
-            if (end <= begin || (!braced && !isBlankAt(text, end))) {
+            int start = braced ? dollar + 2 : dollar + 1;
+            int end = braced ? text.indexOf('}', start) : endOfName(text, start);
+            if (end <= start || (!braced && !isBlankAt(text, end))) {
                 continue;
             }
-            List<SourceText> value = lookUp(line, begin, end, directory);
+            List<SourceText> value = lookUp(line, start, end, directory);
             if (value != null) {
                 return new Use(dollar, braced ? end + 1 : end, value);
             }
@@ -63,8 +63,8 @@ final class Parameters {
     }
 
     private @Nullable List<SourceText> lookUp(
-            SourceText line, int begin, int end, String directory) {
-        String name = line.text().substring(begin, end);
+            SourceText line, int start, int end, String directory) {
+        String name = line.text().substring(start, end);
         String known = predefined(name, directory);
         if (known != null) {
             return List.of(line.replace(0, line.length(), known));
@@ -84,31 +84,31 @@ final class Parameters {
 
     /** Returns a random number for the {@code [ MIN [MAX]]} after {@code _RANDOM}, or null if that is invalid. */
     private @Nullable String random(String limits) {
-        String[] words = limits.strip().split("\\s+");
+        String[] bounds = limits.strip().split("\\s+");
         try {
-            int least = words[0].isEmpty() ? 0 : Integer.parseInt(words[0]);
-            int most = words.length > 1 ? Integer.parseInt(words[1]) : MAX_RANDOM;
-            boolean valid = words.length <= 2 && least >= 0 && most >= least;
-            return valid ? String.valueOf(random.nextLong(least, most + 1L)) : null;
+            int min = bounds[0].isEmpty() ? 0 : Integer.parseInt(bounds[0]);
+            int max = bounds.length > 1 ? Integer.parseInt(bounds[1]) : MAX_RANDOM;
+            boolean valid = bounds.length <= 2 && min >= 0 && max >= min;
+            return valid ? String.valueOf(random.nextLong(min, max + 1L)) : null;
         } catch (NumberFormatException _) {
             return null;
         }
     }
 
     /** Returns the end of the name that starts at the index, or the index itself if there is none. */
-    static int endOfName(String text, int begin) {
-        int end = begin;
-        while (end < text.length() && isNamePart(text.charAt(end), end > begin)) {
+    static int endOfName(String text, int start) {
+        int end = start;
+        while (end < text.length() && isNamePart(text.charAt(end), end > start)) {
             end++;
         }
         return end;
     }
 
-    private static boolean isNamePart(char c, boolean digitToo) {
+    private static boolean isNamePart(char c, boolean allowDigit) {
         return (c >= 'A' && c <= 'Z')
                 || (c >= 'a' && c <= 'z')
                 || c == '_'
-                || (digitToo && c >= '0' && c <= '9');
+                || (allowDigit && c >= '0' && c <= '9');
     }
 
     private static boolean isBlankAt(String text, int index) {

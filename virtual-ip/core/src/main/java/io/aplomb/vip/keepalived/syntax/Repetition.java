@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)}, which repeats the rest of the line. @param names the parameters that it sets @param turns their values for each iteration @param end the index at which the rest of the line starts */
-record Repetition(List<String> names, List<List<String>> turns, int end) {
+/** Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)}, which repeats the rest of the line. @param names the parameters that it sets @param iterations their values for each iteration @param end the index at which the rest of the line starts */
+record Repetition(List<String> names, List<List<String>> iterations, int end) {
 
     /** More iterations indicate an error. keepalived's example nests three sequences of 254. */
-    private static final int MAX_TURNS = 65_536;
+    private static final int MAX_ITERATIONS = 65_536;
 
     /** Thrown if the arguments are invalid. */
     static final class Malformed extends Exception {
@@ -25,7 +25,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
     }
 
     /** Returns whether the text starts with a repetition. */
-    static boolean begins(String text) {
+    static boolean startsWithRepetition(String text) {
         return text.startsWith("~SEQ") || text.startsWith("~LST");
     }
 
@@ -50,14 +50,14 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         long last = number(arguments.getLast());
         long start = arguments.size() > 2 ? number(arguments.get(1)) : last < 0 ? -1 : 1;
         long step = arguments.size() > 3 ? number(arguments.get(2)) : start <= last ? 1 : -1;
-        if (step == 0 || Math.abs(last - start) / Math.abs(step) >= MAX_TURNS) {
-            throw new Malformed("a sequence of more than " + MAX_TURNS + " iterations");
+        if (step == 0 || Math.abs(last - start) / Math.abs(step) >= MAX_ITERATIONS) {
+            throw new Malformed("a sequence of more than " + MAX_ITERATIONS + " iterations");
         }
-        List<List<String>> turns = new ArrayList<>();
+        List<List<String>> iterations = new ArrayList<>();
         for (long i = start; step > 0 ? i <= last : i >= last; i += step) {
-            turns.add(List.of(hex ? Long.toHexString(i) : Long.toString(i)));
+            iterations.add(List.of(hex ? Long.toHexString(i) : Long.toString(i)));
         }
-        return new Repetition(List.of(name(arguments.getFirst())), turns, end);
+        return new Repetition(List.of(name(arguments.getFirst())), iterations, end);
     }
 
     private static Repetition list(List<String> arguments, int end) throws Malformed {
@@ -68,7 +68,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         for (String name : group(arguments.getFirst())) {
             names.add(name(name));
         }
-        List<List<String>> turns = new ArrayList<>();
+        List<List<String>> iterations = new ArrayList<>();
         for (String argument : arguments.subList(1, arguments.size())) {
             List<String> values = group(argument);
             if (values.size() != names.size()) {
@@ -76,9 +76,9 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
                         "%d variables, but %d values in '%s'"
                                 .formatted(names.size(), values.size(), argument));
             }
-            turns.add(values);
+            iterations.add(values);
         }
-        return new Repetition(List.copyOf(names), turns, end);
+        return new Repetition(List.copyOf(names), iterations, end);
     }
 
     /** Returns the items of {@code {a, b}}, or the text itself if it has no braces. */

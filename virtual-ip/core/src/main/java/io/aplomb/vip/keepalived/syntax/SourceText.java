@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.SourcePosition;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.Arrays;
 
 /** Immutable line or part of a line that tracks the source column of each character. Substituted text has the position of the parameter reference. */
@@ -100,8 +100,8 @@ final class SourceText {
     }
 
     /** Returns the whole text as one token. */
-    Word asWord() {
-        return new Word(text, false, position(0), width(0, text.length()));
+    ConfigToken asWord() {
+        return new ConfigToken(text, false, position(0), width(0, text.length()));
     }
 
     static boolean isBlank(char c) {

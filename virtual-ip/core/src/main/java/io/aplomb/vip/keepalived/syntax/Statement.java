@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.Check;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ public record Statement(List<Term> terms, @Nullable Block block) {
     }
 
     /** Returns the first token. */
-    public Word keyword() {
+    public ConfigToken keyword() {
         return terms.getFirst().word();
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.config.Word;
+import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,7 +42,7 @@ final class Tokenizer {
         StringBuilder plain = new StringBuilder();
         boolean quoted = false;
         int at = from;
-        while (at < line.length() && !endsWord(line.charAt(at))) {
+        while (at < line.length() && !isDelimiter(line.charAt(at))) {
             char c = line.charAt(at);
             if (c == '"' || c == '\'') {
                 quoted = true;
@@ -68,7 +68,7 @@ final class Tokenizer {
             }
         }
         int to = Math.min(at, line.length());
-        Word word = new Word(plain.toString(), quoted, line.position(from), line.width(from, to));
+        ConfigToken word = new ConfigToken(plain.toString(), quoted, line.position(from), line.width(from, to));
         tokens.add(new Token.Text(new Term(word, Escapes.decode(word.text()))));
         return to;
     }
@@ -88,7 +88,7 @@ final class Tokenizer {
         return to;
     }
 
-    private static boolean endsWord(char c) {
+    private static boolean isDelimiter(char c) {
         return SourceText.isBlank(c) || c == '{' || c == '}';
     }
 

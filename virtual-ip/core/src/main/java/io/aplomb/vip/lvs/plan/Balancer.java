@@ -23,18 +23,18 @@ public record Balancer(
     public sealed interface Picker {
 
         /** No server is available, so connections are refused. */
-        record Nobody() implements Picker {}
+        record Reject() implements Picker {}
 
         /** Cycles through the slots in order. */
-        record Turns(List<Integer> slots) implements Picker {
-            public Turns {
+        record RoundRobin(List<Integer> slots) implements Picker {
+            public RoundRobin {
                 slots = List.copyOf(slots);
             }
         }
 
         /** Selects a slot at random, weighted by the entry of {@code shares} at the same index. */
-        record Chance(List<Integer> slots, List<Integer> shares) implements Picker {
-            public Chance {
+        record WeightedRandom(List<Integer> slots, List<Integer> shares) implements Picker {
+            public WeightedRandom {
                 slots = List.copyOf(slots);
                 shares = List.copyOf(shares);
             }

@@ -12,17 +12,17 @@ import java.util.List;
 public final class IpvsPlan {
 
     /** Maximum number of addresses in a range, since each becomes a separate IPVS service. */
-    private static final int LARGEST_RANGE = 65_536;
+    private static final int MAX_RANGE_SIZE = 65_536;
 
     private IpvsPlan() {}
 
     /** Returns the settings of the virtual server that IPVS does not support, if any. */
-    public static List<Refusal> refusals(VirtualServer server) {
-        List<Refusal> refusals = new ArrayList<>();
+    public static List<UnsupportedSetting> refusals(VirtualServer server) {
+        List<UnsupportedSetting> refusals = new ArrayList<>();
         for (Match match : Matches.of(server)) {
-            if (match instanceof Match.Addresses range && size(range) > LARGEST_RANGE) {
+            if (match instanceof Match.Addresses range && size(range) > MAX_RANGE_SIZE) {
                 refusals.add(
-                        new Refusal(
+                        new UnsupportedSetting(
                                 server.position(),
                                 "virtual_server_group",
                                 "IPVS needs a service for each address of %s-%s"

@@ -21,13 +21,13 @@ public sealed interface Match {
             return first.v6();
         }
 
-        public boolean isOne() {
+        public boolean isSingleAddress() {
             return first.equals(last);
         }
 
         @Override
         public String name() {
-            String range = isOne() ? first.toString() : first + "-" + last;
+            String range = isSingleAddress() ? first.toString() : first + "-" + last;
             return "%s-%s-%d"
                     .formatted(
                             protocol.name().toLowerCase(Locale.ROOT),

@@ -20,20 +20,20 @@ import java.util.Locale;
 public final class NftablesPlan {
 
     /** Maximum length of a wrr sequence. Longer ones are replaced by weighted random selection to limit the table size. */
-    private static final int LONGEST_SEQUENCE = 4096;
+    private static final int MAX_SEQUENCE_LENGTH = 4096;
 
     private NftablesPlan() {}
 
     /** Returns the settings of the virtual server that nftables does not support, if any. */
-    public static List<Refusal> refusals(VirtualServer server) {
-        List<Refusal> refusals = new ArrayList<>();
+    public static List<UnsupportedSetting> refusals(VirtualServer server) {
+        List<UnsupportedSetting> refusals = new ArrayList<>();
         switch (server.scheduler()) {
             case RR, WRR, SH, DH -> {}
             case LC, WLC, LBLC, LBLCR, SED, NQ ->
                     refusals.add(
                             refusal(
                                     server.position(),
-                                    "lb_algo " + word(server.scheduler()),
+                                    "lb_algo " + keyword(server.scheduler()),
                                     "nftables does not count the connections of a real server",
                                     "write lb_algo wrr"));
         }
@@ -64,7 +64,7 @@ public final class NftablesPlan {
     }
 
     private static void forwarding(
-            Forwarding forwarding, SourcePosition position, List<Refusal> refusals) {
+            Forwarding forwarding, SourcePosition position, List<UnsupportedSetting> refusals) {
         if (forwarding != Forwarding.NAT) {
             refusals.add(
                     refusal(
@@ -75,13 +75,13 @@ public final class NftablesPlan {
         }
     }
 
-    private static Refusal refusal(
-            SourcePosition position, String directive, String reason, String instead) {
-        return new Refusal(
-                position, directive, reason, "load the kernel module ip_vs, or " + instead);
+    private static UnsupportedSetting refusal(
+            SourcePosition position, String directive, String reason, String alternative) {
+        return new UnsupportedSetting(
+                position, directive, reason, "load the kernel module ip_vs, or " + alternative);
     }
 
-    private static String word(Scheduler scheduler) {
+    private static String keyword(Scheduler scheduler) {
         return scheduler.name().toLowerCase(Locale.ROOT);
     }
 
@@ -111,10 +111,10 @@ public final class NftablesPlan {
             }
         }
         if (live.isEmpty()) {
-            return new Picker.Nobody();
+            return new Picker.Reject();
         }
         return switch (server.scheduler()) {
-            case RR -> new Picker.Turns(live.stream().map(Weighted::slot).toList());
+            case RR -> new Picker.RoundRobin(live.stream().map(Weighted::slot).toList());
             case WRR -> weighted(live);
             case SH ->
                     new Picker.Hashed(
@@ -129,29 +129,29 @@ public final class NftablesPlan {
     }
 
     private static Picker weighted(List<Weighted> live) {
-        int divisor = Buckets.divisor(live);
+        int divisor = Buckets.weightGcd(live);
         long length = live.stream().mapToLong(Weighted::weight).sum() / divisor;
-        if (length <= LONGEST_SEQUENCE) {
-            return new Picker.Turns(Buckets.turns(live));
+        if (length <= MAX_SEQUENCE_LENGTH) {
+            return new Picker.RoundRobin(Buckets.roundRobinSequence(live));
         }
-        return new Picker.Chance(
+        return new Picker.WeightedRandom(
                 live.stream().map(Weighted::slot).toList(),
                 live.stream().map(server -> server.weight() / divisor).toList());
     }
 
     /** Returns the hash buckets. {@code equalWeights} is for dh, which ignores weights in IPVS. */
-    private static List<Integer> buckets(VirtualServer server, List<Weighted> live, boolean alike) {
+    private static List<Integer> buckets(VirtualServer server, List<Weighted> live, boolean equalWeights) {
         List<Weighted> all = new ArrayList<>();
         for (int i = 0; i < server.realServers().size(); i++) {
             int weight = server.realServers().get(i).weight();
             if (weight > 0) {
-                all.add(new Weighted(i, alike ? 1 : weight));
+                all.add(new Weighted(i, equalWeights ? 1 : weight));
             }
         }
-        List<Weighted> heirs =
-                alike ? live.stream().map(one -> new Weighted(one.slot(), 1)).toList() : live;
+        List<Weighted> eligible =
+                equalWeights ? live.stream().map(one -> new Weighted(one.slot(), 1)).toList() : live;
         boolean known = !all.isEmpty() && live.stream().allMatch(one -> contains(all, one.slot()));
-        return Buckets.hashed(known ? all : heirs, heirs);
+        return Buckets.hashed(known ? all : eligible, eligible);
     }
 
     private static boolean contains(List<Weighted> all, int slot) {

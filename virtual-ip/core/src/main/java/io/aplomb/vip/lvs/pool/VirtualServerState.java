@@ -73,12 +73,12 @@ public final class VirtualServerState {
         return members.get(server).weight();
     }
 
-    /** Returns the initial effects. @param tellServers {@code rs_init_notifies}: run the notify scripts for each real server's initial state */
-    public List<PoolEffect> start(boolean tellServers) {
+    /** Returns the initial effects. @param notifyServers {@code rs_init_notifies}: run the notify scripts for each real server's initial state */
+    public List<PoolEffect> start(boolean notifyServers) {
         List<PoolEffect> effects = new ArrayList<>();
         effects.add(new PoolEffect.PoolChanged());
         for (int i = 0; i < members.size(); i++) {
-            if (tellServers) {
+            if (notifyServers) {
                 effects.add(isAlive(i) ? new PoolEffect.ServerUp(i) : new PoolEffect.ServerDown(i));
             }
         }
@@ -90,7 +90,7 @@ public final class VirtualServerState {
     }
 
     /** Records a change in a check's state or weight. @param weightChange the amount that the check adds to the configured weight */
-    public List<PoolEffect> checked(int server, int check, boolean up, int weightChange) {
+    public List<PoolEffect> onCheckChanged(int server, int check, boolean up, int weightChange) {
         Member member = members.get(server);
         Pool before = pool();
         boolean wasAlive = member.isAlive();

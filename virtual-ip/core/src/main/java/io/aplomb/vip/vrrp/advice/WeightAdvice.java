@@ -2,12 +2,12 @@ package io.aplomb.vip.vrrp.advice;
 
 import io.aplomb.base.Severity;
 import io.aplomb.vip.vrrp.advice.Advice.Topic;
-import io.aplomb.vip.vrrp.router.Election;
+import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.track.TrackStatus;
 import io.aplomb.vip.vrrp.track.TrackedItem;
 import io.aplomb.vip.vrrp.track.Tracking;
-import io.aplomb.vip.vrrp.track.Verdict;
+import io.aplomb.vip.vrrp.track.TrackingResult;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class WeightAdvice {
 
     private final RouterConfig config;
-    private final Election election;
+    private final ElectionOptions election;
     private final boolean groupIgnoresWeights;
     private final @Nullable PeerPriorities peers;
     private final List<Advice> found = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class WeightAdvice {
     }
 
     /** Returns the advice for a virtual router. @param groupIgnoresWeights whether it is a member of a sync group that has neither {@code sync_group_tracking_weight} nor {@code global_tracking} @param peers the peers' priorities, or null if unknown */
-    public static List<Advice> about(
+    public static List<Advice> analyze(
             RouterConfig config, boolean groupIgnoresWeights, @Nullable PeerPriorities peers) {
         return new WeightAdvice(config, groupIgnoresWeights, peers).all();
     }
@@ -41,7 +41,7 @@ public final class WeightAdvice {
     }
 
     /** Returns the advice for a configuration that sets {@code max_auto_priority}. */
-    public static Advice aboutAutoPriority(int maxAutoPriority) {
+    public static Advice forAutoPriority(int maxAutoPriority) {
         return new Advice(
                 Topic.AUTO_PRIORITY,
                 Severity.NOTICE,
@@ -60,8 +60,8 @@ public final class WeightAdvice {
     private List<Advice> all() {
         preemption();
         List<TrackedItem> weighted =
-                config.tracked().stream().filter(item -> !item.faults()).toList();
-        config.tracked().stream().filter(TrackedItem::faults).forEach(this::weightZero);
+                config.tracked().stream().filter(item -> !item.causesFault()).toList();
+        config.tracked().stream().filter(TrackedItem::causesFault).forEach(this::weightZero);
         if (election.isOwner()) {
             weighted.forEach(this::ownerIgnores);
         } else if (groupIgnoresWeights) {
@@ -74,7 +74,7 @@ public final class WeightAdvice {
 
     private void weights(List<TrackedItem> weighted) {
         clamped(weighted);
-        if (!election.honoured().preempt()) {
+        if (!election.effective().preempt()) {
             nopreempt(weighted.getFirst());
         }
         if (peers == null) {
@@ -225,7 +225,7 @@ public final class WeightAdvice {
     }
 
     private void preemption() {
-        Election honoured = election.honoured();
+        ElectionOptions honoured = election.effective();
         if (!election.preempt() && honoured.preempt()) {
             String why = election.startAsMaster() ? "state MASTER" : "priority 255";
             add(
@@ -254,8 +254,8 @@ public final class WeightAdvice {
                 config.tracked().stream()
                         .filter(item -> item.kind() != TrackedItem.Kind.FILE)
                         .toList();
-        Verdict verdict =
-                Tracking.judge(
+        TrackingResult verdict =
+                Tracking.evaluate(
                         election.priority(),
                         items,
                         name -> TrackStatus.of(failed == null || !name.equals(failed.name())));

@@ -7,16 +7,16 @@ import java.util.Map;
 /** Counter values of one virtual router. Not thread-safe. */
 final class Counters {
 
-    private final long[] counts = new long[Count.values().length];
+    private final long[] counts = new long[RouterCounter.values().length];
 
-    void count(Count what) {
-        counts[what.ordinal()]++;
+    void count(RouterCounter counter) {
+        counts[counter.ordinal()]++;
     }
 
-    Map<Count, Long> snapshot() {
-        Map<Count, Long> copy = new EnumMap<>(Count.class);
-        for (Count what : Count.values()) {
-            copy.put(what, counts[what.ordinal()]);
+    Map<RouterCounter, Long> snapshot() {
+        Map<RouterCounter, Long> copy = new EnumMap<>(RouterCounter.class);
+        for (RouterCounter counter : RouterCounter.values()) {
+            copy.put(counter, counts[counter.ordinal()]);
         }
         return Collections.unmodifiableMap(copy);
     }

@@ -40,7 +40,7 @@ public sealed interface Event {
         }
     }
 
-    /** The router's configuration was reloaded; see {@link RouterConfig#continues}. */
+    /** The router's configuration was reloaded; see {@link RouterConfig#canReloadAs}. */
     record Reload(RouterConfig config) implements Event {}
 
     /** An operator requested that another router become Master. Ignored unless this router is Master. In a sync group, it must be sent to all members. */

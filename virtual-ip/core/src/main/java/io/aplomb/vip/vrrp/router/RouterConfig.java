@@ -17,9 +17,9 @@ public record RouterConfig(
         String name,
         int vrid,
         boolean v6,
-        Election election,
+        ElectionOptions election,
         WireOptions wire,
-        Announcing announcing,
+        GarpOptions garp,
         List<VirtualAddress> addresses,
         List<VirtualAddress> excluded,
         boolean accept,
@@ -50,9 +50,9 @@ public record RouterConfig(
                 name,
                 vrid,
                 v6,
-                Election.DEFAULT,
+                ElectionOptions.DEFAULT,
                 WireOptions.of(version, v6),
-                Announcing.DEFAULT,
+                GarpOptions.DEFAULT,
                 addresses,
                 List.of(),
                 true,
@@ -60,7 +60,7 @@ public record RouterConfig(
     }
 
     /** Returns all addresses that the Master holds. */
-    public List<VirtualAddress> held() {
+    public List<VirtualAddress> allAddresses() {
         return Stream.concat(addresses.stream(), excluded.stream()).toList();
     }
 
@@ -92,36 +92,36 @@ public record RouterConfig(
     }
 
     /** Returns whether a running router can be reloaded with the other configuration, which requires the same name, VRID, family and version. */
-    public boolean continues(RouterConfig other) {
+    public boolean canReloadAs(RouterConfig other) {
         return name.equals(other.name)
                 && vrid == other.vrid
                 && v6 == other.v6
                 && wire.version() == other.wire.version();
     }
 
-    public RouterConfig with(Election other) {
+    public RouterConfig with(ElectionOptions other) {
         return new RouterConfig(
-                name, vrid, v6, other, wire, announcing, addresses, excluded, accept, tracked);
+                name, vrid, v6, other, wire, garp, addresses, excluded, accept, tracked);
     }
 
     public RouterConfig with(WireOptions other) {
         return new RouterConfig(
-                name, vrid, v6, election, other, announcing, addresses, excluded, accept, tracked);
+                name, vrid, v6, election, other, garp, addresses, excluded, accept, tracked);
     }
 
-    public RouterConfig with(Announcing other) {
+    public RouterConfig with(GarpOptions other) {
         return new RouterConfig(
                 name, vrid, v6, election, wire, other, addresses, excluded, accept, tracked);
     }
 
     public RouterConfig withAddresses(List<VirtualAddress> other) {
         return new RouterConfig(
-                name, vrid, v6, election, wire, announcing, other, excluded, accept, tracked);
+                name, vrid, v6, election, wire, garp, other, excluded, accept, tracked);
     }
 
     public RouterConfig withTracked(List<TrackedItem> other) {
         return new RouterConfig(
-                name, vrid, v6, election, wire, announcing, addresses, excluded, accept, other);
+                name, vrid, v6, election, wire, garp, addresses, excluded, accept, other);
     }
 
     private List<IpAddress> advertised() {

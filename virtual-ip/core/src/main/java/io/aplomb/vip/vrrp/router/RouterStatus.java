@@ -15,7 +15,7 @@ public record RouterStatus(
         int masterPriority,
         long masterDownNs,
         List<String> faults,
-        Map<Count, Long> counts) {
+        Map<RouterCounter, Long> counts) {
     public RouterStatus {
         faults = List.copyOf(faults);
         counts = Map.copyOf(counts);

@@ -37,39 +37,39 @@ public final class SyncGroup {
     public List<GroupEffect> on(String member, Event event, long nowNs) {
         VirtualRouter router = members.get(member);
         Check.argument(router != null, "no such member");
-        boolean ofAll = event instanceof Event.Startup || event instanceof Event.Shutdown;
-        Check.argument(!ofAll, "startup and shutdown apply to the whole group");
+        boolean groupWide = event instanceof Event.Startup || event instanceof Event.Shutdown;
+        Check.argument(!groupWide, "startup and shutdown apply to the whole group");
         Check.present(router, "member").handle(event, nowNs);
-        return settle(nowNs);
+        return reconcile(nowNs);
     }
 
     /** Handles an event for all members: startup, shutdown or a change of an item that the group tracks. */
     public List<GroupEffect> onAll(Event event, long nowNs) {
         // Otherwise the first member could start before a fault of the last is known.
-        imposeWorst(nowNs);
+        propagateReadiness(nowNs);
         for (VirtualRouter router : members.values()) {
             router.handle(event, nowNs);
         }
-        return settle(nowNs);
+        return reconcile(nowNs);
     }
 
     /** Starts the members that are not running. If all others are Master, the new members become Master as soon as they are ready, so that adding a member does not cause a failover. */
     public List<GroupEffect> start(long nowNs) {
         List<VirtualRouter> waiting =
                 members.values().stream().filter(each -> each.state() == State.INITIALIZE).toList();
-        boolean holds =
+        boolean groupIsMaster =
                 waiting.size() < members.size()
                         && members.values().stream()
                                 .filter(each -> !waiting.contains(each))
                                 .allMatch(each -> each.state() == State.MASTER);
-        if (holds) {
+        if (groupIsMaster) {
             joining.addAll(waiting);
         }
-        imposeWorst(nowNs);
+        propagateReadiness(nowNs);
         for (VirtualRouter router : members.values()) {
             router.handle(new Event.Startup(), nowNs);
         }
-        return settle(nowNs);
+        return reconcile(nowNs);
     }
 
     /** Releases the members. Each keeps its state until its next event. */
@@ -84,15 +84,15 @@ public final class SyncGroup {
         return state;
     }
 
-    private List<GroupEffect> settle(long nowNs) {
-        balance(nowNs);
+    private List<GroupEffect> reconcile(long nowNs) {
+        alignMembers(nowNs);
         List<GroupEffect> effects = new ArrayList<>();
-        Set<String> told = collect(effects);
-        if (!told.isEmpty()) {
-            repairCachesBut(told, nowNs);
+        Set<String> contested = collect(effects);
+        if (!contested.isEmpty()) {
+            repairCachesExcept(contested, nowNs);
             collect(effects);
         }
-        VirtualRouter first = settled().findFirst().orElseThrow();
+        VirtualRouter first = established().findFirst().orElseThrow();
         State next = first.state();
         if (state != State.INITIALIZE && !first.isStarted()) {
             effects.add(new GroupEffect.NotifyStop(state));
@@ -103,10 +103,10 @@ public final class SyncGroup {
         return effects;
     }
 
-    private void balance(long nowNs) {
-        imposeWorst(nowNs);
-        letIn(nowNs);
-        if (settled().anyMatch(each -> each.state() != State.MASTER)) {
+    private void alignMembers(long nowNs) {
+        propagateReadiness(nowNs);
+        admitJoining(nowNs);
+        if (established().anyMatch(each -> each.state() != State.MASTER)) {
             members.values().forEach(each -> each.stepDown(nowNs));
         }
         if (members.values().stream().allMatch(VirtualRouter::wantsMaster)) {
@@ -115,49 +115,49 @@ public final class SyncGroup {
     }
 
     /** Returns the members that are not waiting to join. There is always at least one. */
-    private Stream<VirtualRouter> settled() {
+    private Stream<VirtualRouter> established() {
         return members.values().stream().filter(each -> !joining.contains(each));
     }
 
     /** Admits joining members that are ready, and promotes them if the group is Master. */
-    private void letIn(long nowNs) {
-        boolean hold = settled().allMatch(each -> each.state() == State.MASTER);
+    private void admitJoining(long nowNs) {
+        boolean groupIsMaster = established().allMatch(each -> each.state() == State.MASTER);
         List<VirtualRouter> ready =
                 joining.stream().filter(each -> each.state() != State.INITIALIZE).toList();
         ready.forEach(joining::remove);
-        if (hold) {
+        if (groupIsMaster) {
             ready.forEach(each -> each.promote(nowNs));
         }
     }
 
-    private void imposeWorst(long nowNs) {
-        Standing worst = Standing.READY;
+    private void propagateReadiness(long nowNs) {
+        Readiness worst = Readiness.READY;
         for (VirtualRouter router : members.values()) {
-            worst = worst.worse(router.standing());
+            worst = worst.worse(router.readiness());
         }
         for (VirtualRouter router : members.values()) {
-            router.impose(worst, nowNs);
+            router.applyGroupReadiness(worst, nowNs);
         }
     }
 
     /** Collects the members' effects and returns the members that received a lower-priority advert. */
     private Set<String> collect(List<GroupEffect> effects) {
-        Set<String> told = new HashSet<>();
+        Set<String> contested = new HashSet<>();
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
             for (Effect effect : member.getValue().drain()) {
                 if (effect instanceof Effect.NotifyLowerMaster) {
-                    told.add(member.getKey());
+                    contested.add(member.getKey());
                 }
                 effects.add(new GroupEffect.OfMember(member.getKey(), effect));
             }
         }
-        return told;
+        return contested;
     }
 
     /** Announces the other members' addresses too, because a lower-priority Master has held and announced those of the whole group. */
-    private void repairCachesBut(Set<String> told, long nowNs) {
+    private void repairCachesExcept(Set<String> contested, long nowNs) {
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
-            if (!told.contains(member.getKey())) {
+            if (!contested.contains(member.getKey())) {
                 member.getValue().repairCaches(nowNs);
             }
         }

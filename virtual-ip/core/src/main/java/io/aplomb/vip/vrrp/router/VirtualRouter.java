@@ -17,11 +17,11 @@ public final class VirtualRouter {
     private final Timers timers = new Timers(out::add);
     private final Counters counters = new Counters();
     private final MasterRole role = new MasterRole(out::add, timers, counters);
-    private final Watch watch;
-    private final MasterWatch master;
+    private final RouterHealth health;
+    private final MasterDownTimer master;
 
     private RouterConfig config;
-    private Election election;
+    private ElectionOptions election;
     private State state = State.INITIALIZE;
     private boolean started;
     private long latestNs = Long.MIN_VALUE;
@@ -30,14 +30,14 @@ public final class VirtualRouter {
 
     private long preemptAtNs = UNSET;
 
-    private Aside aside = Aside.NO;
+    private HandoverState handoverState = HandoverState.NO;
 
     private boolean grouped;
-    private Standing imposed = Standing.READY;
+    private Readiness groupReadiness = Readiness.READY;
     private boolean wantsMaster;
 
     /** Progress of a manual handover since this router was last Master. */
-    private enum Aside {
+    private enum HandoverState {
         NO,
         /** No other router has taken over yet. */
         WAITING,
@@ -47,10 +47,10 @@ public final class VirtualRouter {
 
     public VirtualRouter(RouterConfig config) {
         this.config = config;
-        election = config.election().honoured();
-        watch = new Watch(config);
-        priority = watch.priority();
-        master = new MasterWatch(config.wire().version(), config.wire().interval().ns());
+        election = config.election().effective();
+        health = new RouterHealth(config);
+        priority = health.priority();
+        master = new MasterDownTimer(config.wire().version(), config.wire().interval().ns());
     }
 
     /** Handles an event and returns the resulting effects. @param nowNs the time on a monotonic clock @throws IllegalStateException for a member of a sync group, whose events must go to the group */
@@ -74,8 +74,8 @@ public final class VirtualRouter {
     }
 
     public RouterStatus status() {
-        List<String> faults = new ArrayList<>(watch.faults());
-        if (faults.isEmpty() && imposed == Standing.FAULTY) {
+        List<String> faults = new ArrayList<>(health.faults());
+        if (faults.isEmpty() && groupReadiness == Readiness.FAULTY) {
             faults.add("sync group");
         }
         return new RouterStatus(
@@ -83,8 +83,8 @@ public final class VirtualRouter {
                 state,
                 sinceNs,
                 priority,
-                state == State.MASTER ? watch.source() : master.lastHeard(),
-                state == State.MASTER ? priority : master.lastHeardPriority(),
+                state == State.MASTER ? health.source() : master.lastSender(),
+                state == State.MASTER ? priority : master.lastSenderPriority(),
                 master.downNs(priority, election.downAdverts()),
                 faults,
                 counters.snapshot());
@@ -100,7 +100,7 @@ public final class VirtualRouter {
     /** Detaches the router from its group. It keeps its state until the next event. */
     void leaveGroup(long nowNs) {
         grouped = false;
-        imposed = Standing.READY;
+        groupReadiness = Readiness.READY;
         if (wantsMaster) {
             wantsMaster = false;
             timers.set(Timer.MASTER_DOWN, nowNs);
@@ -114,16 +114,16 @@ public final class VirtualRouter {
             case Event.Startup() -> startup(nowNs);
             case Event.Shutdown() -> shutdown(nowNs);
             case Event.AdvertReceived(Advert advert, IpAddress sender, long receivedNs) ->
-                    hear(advert, sender, Math.clamp(receivedNs, Math.min(sinceNs, nowNs), nowNs));
+                    onAdvert(advert, sender, Math.clamp(receivedNs, Math.min(sinceNs, nowNs), nowNs));
             case Event.TimerExpired(Timer timer) -> expire(timer, nowNs);
             case Event.LinkChanged(boolean up) -> link(up, nowNs);
             case Event.SourceChanged(var address) -> {
-                watch.source(address);
-                settle(nowNs);
+                health.source(address);
+                applyReadiness(nowNs);
             }
             case Event.TrackedChanged(var item, var status) -> {
-                watch.tracked(config, item, status);
-                judge(nowNs);
+                health.tracked(config, item, status);
+                reevaluate(nowNs);
             }
             case Event.PriorityChanged(int base) ->
                     reload(config.with(config.election().withPriority(base)), nowNs);
@@ -143,8 +143,8 @@ public final class VirtualRouter {
         return effects;
     }
 
-    Standing standing() {
-        return watch.standing();
+    Readiness readiness() {
+        return health.readiness();
     }
 
     boolean isStarted() {
@@ -156,9 +156,9 @@ public final class VirtualRouter {
     }
 
     /** Applies the group's readiness, which is the worst among its members. */
-    void impose(Standing worst, long nowNs) {
-        imposed = worst;
-        settle(nowNs);
+    void applyGroupReadiness(Readiness worst, long nowNs) {
+        groupReadiness = worst;
+        applyReadiness(nowNs);
     }
 
     /** Becomes Master because all members are eligible. */
@@ -171,7 +171,7 @@ public final class VirtualRouter {
     /** Steps down because another member yielded. Sends no priority 0 advert: the router that took over that member takes this one too, and a resignation would trigger a third router. */
     void stepDown(long nowNs) {
         if (state == State.MASTER) {
-            role.end(self(), false);
+            role.leave(self(), false);
             becomeBackup(nowNs);
         }
     }
@@ -193,8 +193,8 @@ public final class VirtualRouter {
         started = true;
         sinceNs = nowNs;
         joinMulticast();
-        out.add(new Effect.RemoveAddresses(config.held()));
-        settle(nowNs);
+        out.add(new Effect.RemoveAddresses(config.allAddresses()));
+        applyReadiness(nowNs);
     }
 
     /** Stops the router (RFC 9568 sections 6.4.2 and 6.4.3). */
@@ -204,7 +204,7 @@ public final class VirtualRouter {
         }
         State from = state;
         if (from == State.MASTER) {
-            role.end(self(), true);
+            role.leave(self(), true);
         }
         timers.cancelAll();
         started = false;
@@ -216,20 +216,20 @@ public final class VirtualRouter {
     }
 
     private void link(boolean up, long nowNs) {
-        watch.link(up);
+        health.link(up);
         if (up && started) {
             // The interface may have been recreated under the same name, without multicast
             // memberships.
             joinMulticast();
         }
-        settle(nowNs);
+        applyReadiness(nowNs);
     }
 
     private void reload(RouterConfig next, long nowNs) {
-        Check.argument(config.continues(next), "the configuration is for a different virtual router");
-        Self former = self();
+        Check.argument(config.canReloadAs(next), "the configuration is for a different virtual router");
+        LocalRouter former = self();
         config = next;
-        election = next.election().honoured();
+        election = next.election().effective();
         if (started && !former.config().wire().delivery().equals(next.wire().delivery())) {
             leaveMulticast(former.config());
             joinMulticast();
@@ -238,17 +238,17 @@ public final class VirtualRouter {
             role.reload(former, self(), nowNs);
         }
         master.ownInterval(next.wire().interval().ns());
-        judge(nowNs);
+        reevaluate(nowNs);
         if (state == State.BACKUP) {
             armMasterDown();
         }
     }
 
     /** Recomputes priority and faults after the tracked items or their weights may have changed. */
-    private void judge(long nowNs) {
-        watch.judge(config);
+    private void reevaluate(long nowNs) {
+        health.evaluate(config);
         int before = priority;
-        priority = watch.priority();
+        priority = health.priority();
         if (before != priority) {
             if (started) {
                 out.add(new Effect.NotifyPriority(state, before, priority));
@@ -257,15 +257,15 @@ public final class VirtualRouter {
                 armMasterDown();
             }
         }
-        settle(nowNs);
+        applyReadiness(nowNs);
     }
 
     /** Enters or leaves FAULT, and leaves INITIALIZE once the router is ready. */
-    private void settle(long nowNs) {
+    private void applyReadiness(long nowNs) {
         if (!started) {
             return;
         }
-        switch (watch.standing().worse(imposed)) {
+        switch (health.readiness().worse(groupReadiness)) {
             case FAULTY -> {
                 if (state != State.FAULT) {
                     fail(nowNs);
@@ -282,34 +282,34 @@ public final class VirtualRouter {
 
     private void fail(long nowNs) {
         if (state == State.MASTER) {
-            role.end(self(), true);
+            role.leave(self(), true);
         }
         timers.cancelAll();
         wantsMaster = false;
-        counters.count(Count.FAULTS);
+        counters.count(RouterCounter.FAULTS);
         enter(State.FAULT, nowNs);
     }
 
     /** Enters the election (RFC 9568 section 6.4.1): the address owner becomes Master immediately, other routers start as Backup. */
     private void elect(long nowNs) {
-        boolean atOnce = election.isOwner() && election.startAsMaster();
-        if (atOnce && !grouped) {
+        boolean immediately = election.isOwner() && election.startAsMaster();
+        if (immediately && !grouped) {
             becomeMaster(nowNs);
             return;
         }
         becomeBackup(nowNs);
-        wantsMaster = atOnce;
+        wantsMaster = immediately;
     }
 
-    private void hear(Advert advert, IpAddress sender, long receivedNs) {
-        counters.count(Count.ADVERTS_RECEIVED);
+    private void onAdvert(Advert advert, IpAddress sender, long receivedNs) {
+        counters.count(RouterCounter.ADVERTS_RECEIVED);
         if (advert.resigns()) {
-            counters.count(Count.RESIGNATIONS_RECEIVED);
+            counters.count(RouterCounter.RESIGNATIONS_RECEIVED);
         }
         switch (state) {
             case INITIALIZE, FAULT -> {}
-            case BACKUP -> hearAsBackup(advert, sender, receivedNs);
-            case MASTER -> hearAsMaster(advert, sender, receivedNs);
+            case BACKUP -> onAdvertAsBackup(advert, sender, receivedNs);
+            case MASTER -> onAdvertAsMaster(advert, sender, receivedNs);
         }
     }
 
@@ -319,27 +319,27 @@ public final class VirtualRouter {
             return;
         }
         switch (timer) {
-            case MASTER_DOWN -> masterIsDown(nowNs);
+            case MASTER_DOWN -> onMasterDown(nowNs);
             case ADVERT -> role.advertise(self(), dueNs, nowNs);
             case ANNOUNCE_AGAIN -> role.announceAgain(self());
             case ANNOUNCE_AFTER_LOWER -> role.announceAfterLower(self());
-            case ANNOUNCE_REFRESH -> role.remind(self(), nowNs);
+            case ANNOUNCE_REFRESH -> role.refreshAnnouncements(self(), nowNs);
         }
     }
 
     // BACKUP, RFC 9568 section 6.4.2.
 
-    private void hearAsBackup(Advert advert, IpAddress sender, long receivedNs) {
-        master.hear(advert, sender);
+    private void onAdvertAsBackup(Advert advert, IpAddress sender, long receivedNs) {
+        master.recordAdvert(advert, sender);
         if (advert.resigns()) {
-            master.resigned(receivedNs);
+            master.onResignation(receivedNs);
             armMasterDown();
             return;
         }
         boolean lower = advert.priority() < priority;
-        if (aside != Aside.NO) {
-            aside = Aside.TAKEN;
-        } else if (election.preempt() && lower && !leavesInPeace(receivedNs)) {
+        if (handoverState != HandoverState.NO) {
+            handoverState = HandoverState.TAKEN;
+        } else if (election.preempt() && lower && !isWithinPreemptDelay(receivedNs)) {
             return;
         }
         wantsMaster = false;
@@ -358,11 +358,11 @@ public final class VirtualRouter {
     }
 
     /** Returns whether keepalived's {@code preempt_delay} is still running. It starts at the first advert from a lower-priority Master. */
-    private boolean leavesInPeace(long nowNs) {
+    private boolean isWithinPreemptDelay(long nowNs) {
         return election.preemptDelayNs() > 0 && (preemptAtNs == UNSET || nowNs < preemptAtNs);
     }
 
-    private void masterIsDown(long nowNs) {
+    private void onMasterDown(long nowNs) {
         if (grouped) {
             wantsMaster = true;
         } else {
@@ -375,15 +375,15 @@ public final class VirtualRouter {
             return;
         }
         // After a handover, wait one interval longer than a Backup that missed the resignation.
-        int adverts = election.downAdverts() + (aside == Aside.WAITING ? 1 : 0);
+        int adverts = election.downAdverts() + (handoverState == HandoverState.WAITING ? 1 : 0);
         timers.set(Timer.MASTER_DOWN, master.deadlineNs(priority, adverts));
     }
 
     // MASTER, RFC 9568 section 6.4.3.
 
-    private void hearAsMaster(Advert advert, IpAddress sender, long receivedNs) {
+    private void onAdvertAsMaster(Advert advert, IpAddress sender, long receivedNs) {
         if (advert.resigns()) {
-            role.answerResignation(self(), receivedNs);
+            role.onResignation(self(), receivedNs);
             return;
         }
         int rank = Integer.compare(advert.priority(), priority);
@@ -391,32 +391,32 @@ public final class VirtualRouter {
             out.add(new Effect.Report(Incident.OWNER_CONFLICT, sender, priority));
         }
         if (rank == 0) {
-            rank = sender.compareTo(self().presentSource());
+            rank = sender.compareTo(self().requireSource());
         }
         if (rank > 0) {
             yieldTo(advert, sender, receivedNs);
         } else if (rank < 0) {
-            role.assertAgainst(self(), advert, sender, sinceNs, receivedNs);
+            role.onLowerPriorityAdvert(self(), advert, sender, sinceNs, receivedNs);
         } else {
             out.add(new Effect.Report(Incident.SAME_ADDRESS, sender, priority));
         }
     }
 
     private void yieldTo(Advert advert, IpAddress sender, long nowNs) {
-        counters.count(Count.HIGHER_MASTER_HEARD);
+        counters.count(RouterCounter.HIGHER_MASTER_HEARD);
         if (election.higherPrioritySendAdvert()) {
-            role.speak(self());
+            role.sendAdvert(self());
         }
-        role.end(self(), false);
-        master.hear(advert, sender);
+        role.leave(self(), false);
+        master.recordAdvert(advert, sender);
         becomeBackup(nowNs);
         follow(advert, sender, nowNs);
     }
 
     private void handOver(long nowNs) {
         if (state == State.MASTER) {
-            role.end(self(), true);
-            aside = Aside.WAITING;
+            role.leave(self(), true);
+            handoverState = HandoverState.WAITING;
             becomeBackup(nowNs);
         }
     }
@@ -424,17 +424,17 @@ public final class VirtualRouter {
     // Transitions.
 
     private void becomeMaster(long nowNs) {
-        aside = Aside.NO;
+        handoverState = HandoverState.NO;
         timers.cancel(Timer.MASTER_DOWN);
         wantsMaster = false;
-        role.begin(self(), nowNs);
+        role.enter(self(), nowNs);
         enter(State.MASTER, nowNs);
     }
 
     private void becomeBackup(long nowNs) {
         wantsMaster = false;
         preemptAtNs = UNSET;
-        master.expectAnybody(config.wire().interval().ns(), nowNs);
+        master.reset(config.wire().interval().ns(), nowNs);
         armMasterDown();
         enter(State.BACKUP, nowNs);
     }
@@ -445,8 +445,8 @@ public final class VirtualRouter {
         sinceNs = nowNs;
     }
 
-    private Self self() {
-        return new Self(config, priority, watch.source());
+    private LocalRouter self() {
+        return new LocalRouter(config, priority, health.source());
     }
 
     private void joinMulticast() {

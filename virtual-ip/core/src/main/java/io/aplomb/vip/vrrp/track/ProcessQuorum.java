@@ -5,20 +5,20 @@ import io.aplomb.base.Check;
 /** Derives an up or down status from the number of running processes, using keepalived's {@code quorum}, {@code quorum_max}, {@code fork_delay} and {@code terminate_delay}. Not thread-safe. <p>The status is up while the count is between the minimum and the maximum. The first count takes effect immediately. After that, a change caused by a new process must persist for the fork delay, and one caused by an exit for the terminate delay, so that short-lived forks and restarts are ignored (keepalived manual, "VRRP track processes"). The delay is cancelled if the count reverts meanwhile. */
 public final class ProcessQuorum {
 
-    private final int least;
-    private final int most;
+    private final int min;
+    private final int max;
     private final long forkDelayNs;
     private final long terminateDelayNs;
     private TrackStatus status = TrackStatus.UNKNOWN;
     private int count;
     private long dueNs = Long.MAX_VALUE;
 
-    /** Creates a quorum with unknown status. @param least minimum process count, at least 0 @param most maximum process count, not less than the minimum */
-    public ProcessQuorum(int least, int most, long forkDelayNs, long terminateDelayNs) {
-        Check.argument(least >= 0 && least <= most, "quorum must satisfy 0 <= minimum <= maximum");
+    /** Creates a quorum with unknown status. @param min minimum process count, at least 0 @param max maximum process count, not less than the minimum */
+    public ProcessQuorum(int min, int max, long forkDelayNs, long terminateDelayNs) {
+        Check.argument(min >= 0 && min <= max, "quorum must satisfy 0 <= minimum <= maximum");
         Check.argument(forkDelayNs >= 0 && terminateDelayNs >= 0, "delays must not be negative");
-        this.least = least;
-        this.most = most;
+        this.min = min;
+        this.max = max;
         this.forkDelayNs = forkDelayNs;
         this.terminateDelayNs = terminateDelayNs;
     }
@@ -28,10 +28,10 @@ public final class ProcessQuorum {
         boolean more = processes > count;
         count = processes;
         if (status.equals(TrackStatus.UNKNOWN)) {
-            status = wanted();
+            status = targetStatus();
             return true;
         }
-        if (wanted().equals(status)) {
+        if (targetStatus().equals(status)) {
             dueNs = Long.MAX_VALUE;
             return false;
         }
@@ -47,7 +47,7 @@ public final class ProcessQuorum {
             return false;
         }
         dueNs = Long.MAX_VALUE;
-        status = wanted();
+        status = targetStatus();
         return true;
     }
 
@@ -60,7 +60,7 @@ public final class ProcessQuorum {
         return status;
     }
 
-    private TrackStatus wanted() {
-        return TrackStatus.of(count >= least && count <= most);
+    private TrackStatus targetStatus() {
+        return TrackStatus.of(count >= min && count <= max);
     }
 }

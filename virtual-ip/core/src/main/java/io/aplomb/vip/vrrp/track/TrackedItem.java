@@ -30,7 +30,7 @@ public record TrackedItem(Kind kind, String name, int weight, boolean reverse) {
     }
 
     /** Returns whether a failure causes the fault state instead of changing the priority. */
-    public boolean faults() {
+    public boolean causesFault() {
         return weight == 0;
     }
 

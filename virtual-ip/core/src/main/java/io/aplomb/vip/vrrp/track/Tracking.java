@@ -18,7 +18,7 @@ public final class Tracking {
     private Tracking() {}
 
     /** Computes the effective priority and the faults. @param basePriority the configured priority, 1 to 255 @param status returns the status of the named item */
-    public static Verdict judge(
+    public static TrackingResult evaluate(
             int basePriority, List<TrackedItem> items, Function<String, TrackStatus> status) {
         Check.argument(
                 basePriority >= MIN_PRIORITY && basePriority <= OWNER_PRIORITY,
@@ -30,7 +30,7 @@ public final class Tracking {
             TrackStatus known = status.apply(item.name());
             if (isFault(item, known)) {
                 faults.add(item.name());
-            } else if (item.faults() && known instanceof TrackStatus.Unknown) {
+            } else if (item.causesFault() && known instanceof TrackStatus.Unknown) {
                 unknown.add(item.name());
             }
             sum += effect(item, known);
@@ -39,12 +39,12 @@ public final class Tracking {
                 basePriority == OWNER_PRIORITY
                         ? OWNER_PRIORITY
                         : Math.clamp(sum, MIN_PRIORITY, MAX_PRIORITY);
-        return new Verdict(priority, faults, unknown);
+        return new TrackingResult(priority, faults, unknown);
     }
 
     /** Returns the items that apply to a member of a sync group. Members must agree on the Master, so keepalived ignores a member's own weighted items unless the group has {@code sync_group_tracking_weight} or {@code global_tracking}. Items with weight 0 remain, because one member's fault applies to all. */
     public static List<TrackedItem> ofMember(List<TrackedItem> items, boolean weightsAllowed) {
-        return weightsAllowed ? items : items.stream().filter(TrackedItem::faults).toList();
+        return weightsAllowed ? items : items.stream().filter(TrackedItem::causesFault).toList();
     }
 
     /** Returns the amount that the item adds to the priority. */
@@ -60,10 +60,10 @@ public final class Tracking {
     }
 
     private static boolean isFault(TrackedItem item, TrackStatus status) {
-        if (status instanceof TrackStatus.Value && !item.faults()) {
+        if (status instanceof TrackStatus.Value && !item.causesFault()) {
             return effect(item, status) < -MAX_FILE_EFFECT;
         }
-        if (!item.faults()) {
+        if (!item.causesFault()) {
             return false;
         }
         return switch (status) {

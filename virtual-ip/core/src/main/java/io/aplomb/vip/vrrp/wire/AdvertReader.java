@@ -4,8 +4,8 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.vrrp.wire.Delivery.Multicast;
 import io.aplomb.vip.vrrp.wire.Delivery.Peer;
 import io.aplomb.vip.vrrp.wire.Delivery.Unicast;
-import io.aplomb.vip.vrrp.wire.Reading.Accepted;
-import io.aplomb.vip.vrrp.wire.Reading.Refused;
+import io.aplomb.vip.vrrp.wire.AdvertResult.Accepted;
+import io.aplomb.vip.vrrp.wire.AdvertResult.Discarded;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,7 +22,7 @@ public final class AdvertReader {
     private final Datagram datagram;
     private final AdvertPolicy policy;
     private final ByteBuffer payload;
-    private final Set<Remark> remarks = EnumSet.noneOf(Remark.class);
+    private final Set<AdvertWarning> warnings = EnumSet.noneOf(AdvertWarning.class);
     private ChecksumStyle style = ChecksumStyle.MESSAGE;
 
     private AdvertReader(Datagram datagram, AdvertPolicy policy) {
@@ -32,26 +32,26 @@ public final class AdvertReader {
     }
 
     /** Parses and validates a datagram. Never throws for malformed input. */
-    public static Reading read(Datagram datagram, AdvertPolicy policy) {
+    public static AdvertResult read(Datagram datagram, AdvertPolicy policy) {
         return new AdvertReader(datagram, policy).read();
     }
 
-    private Reading read() {
-        Refused refused = travelled();
+    private AdvertResult read() {
+        Discarded refused = checkDelivery();
         if (refused == null) {
-            refused = wellFormed();
+            refused = checkFormat();
         }
         if (refused == null) {
-            refused = meantForUs();
+            refused = checkRouter();
         }
         if (refused == null) {
-            refused = policy.version() == VrrpVersion.V2 ? agreesV2() : agreesV3();
+            refused = policy.version() == VrrpVersion.V2 ? checkV2Fields() : checkV3Fields();
         }
         if (refused != null) {
             return refused;
         }
         List<IpAddress> addresses = addresses();
-        refused = sameAddresses(addresses);
+        refused = checkAddresses(addresses);
         if (refused != null) {
             return refused;
         }
@@ -63,34 +63,34 @@ public final class AdvertReader {
                 new Advert(
                         policy.version(),
                         policy.vrid(),
-                        octet(2),
+                        unsignedByte(2),
                         interval,
                         policy.authentication(),
                         addresses);
-        return new Accepted(advert, style, remarks);
+        return new Accepted(advert, style, warnings);
     }
 
     /** Checks hop limit, destination and source. */
-    private @Nullable Refused travelled() {
+    private @Nullable Discarded checkDelivery() {
         if (datagram.source().equals(policy.ownAddress())) {
-            return refuse(Discard.OWN_SOURCE, datagram.source().toString());
+            return refuse(DiscardReason.OWN_SOURCE, datagram.source().toString());
         }
         return switch (policy.delivery()) {
             case Multicast(IpAddress group) -> {
                 if (datagram.hopLimit() != Vrrp.HOP_LIMIT) {
-                    yield refuse(Discard.HOP_LIMIT, datagram.hopLimit(), Vrrp.HOP_LIMIT);
+                    yield refuse(DiscardReason.HOP_LIMIT, datagram.hopLimit(), Vrrp.HOP_LIMIT);
                 }
                 yield datagram.destination().equals(group)
                         ? null
-                        : refuse(Discard.DESTINATION, "sent to " + datagram.destination());
+                        : refuse(DiscardReason.DESTINATION, "sent to " + datagram.destination());
             }
-            case Unicast unicast -> travelledAlone(unicast);
+            case Unicast unicast -> checkUnicastDelivery(unicast);
         };
     }
 
-    private @Nullable Refused travelledAlone(Unicast unicast) {
+    private @Nullable Discarded checkUnicastDelivery(Unicast unicast) {
         if (isMulticast(datagram.destination())) {
-            return refuse(Discard.DESTINATION, "sent to " + datagram.destination());
+            return refuse(DiscardReason.DESTINATION, "sent to " + datagram.destination());
         }
         for (Peer peer : unicast.peers()) {
             if (peer.address().equals(datagram.source())) {
@@ -100,7 +100,7 @@ public final class AdvertReader {
                 return within
                         ? null
                         : refuse(
-                                Discard.PEER_HOP_LIMIT,
+                                DiscardReason.PEER_HOP_LIMIT,
                                 datagram.hopLimit()
                                         + ", expected "
                                         + peer.minHopLimit()
@@ -109,44 +109,44 @@ public final class AdvertReader {
             }
         }
         return unicast.checkSource()
-                ? refuse(Discard.SOURCE_NOT_PEER, datagram.source().toString())
+                ? refuse(DiscardReason.SOURCE_NOT_PEER, datagram.source().toString())
                 : null;
     }
 
     /** Checks version, type, length and checksum. */
-    private @Nullable Refused wellFormed() {
-        if (payload.limit() < Vrrp.HEADER_OCTETS) {
-            return refuse(Discard.TRUNCATED, payload.limit(), Vrrp.HEADER_OCTETS);
+    private @Nullable Discarded checkFormat() {
+        if (payload.limit() < Vrrp.HEADER_BYTES) {
+            return refuse(DiscardReason.TRUNCATED, payload.limit(), Vrrp.HEADER_BYTES);
         }
-        if (octet(0) >>> 4 != policy.version().number()) {
-            return refuse(Discard.VERSION, octet(0) >>> 4, policy.version().number());
+        if (unsignedByte(0) >>> 4 != policy.version().number()) {
+            return refuse(DiscardReason.VERSION, unsignedByte(0) >>> 4, policy.version().number());
         }
         if (policy.version() == VrrpVersion.V2 && datagram.source().v6()) {
-            return refuse(Discard.VERSION, "version 2 over IPv6");
+            return refuse(DiscardReason.VERSION, "version 2 over IPv6");
         }
-        if ((octet(0) & 0x0F) != Vrrp.TYPE_ADVERTISEMENT) {
-            return refuse(Discard.TYPE, octet(0) & 0x0F, Vrrp.TYPE_ADVERTISEMENT);
+        if ((unsignedByte(0) & 0x0F) != Vrrp.TYPE_ADVERTISEMENT) {
+            return refuse(DiscardReason.TYPE, unsignedByte(0) & 0x0F, Vrrp.TYPE_ADVERTISEMENT);
         }
         int expected =
-                Vrrp.HEADER_OCTETS
-                        + octet(3) * Vrrp.addressOctets(datagram.source().v6())
-                        + (policy.version() == VrrpVersion.V2 ? Authentication.DATA_OCTETS : 0);
+                Vrrp.HEADER_BYTES
+                        + unsignedByte(3) * Vrrp.addressBytes(datagram.source().v6())
+                        + (policy.version() == VrrpVersion.V2 ? Authentication.DATA_BYTES : 0);
         if (payload.limit() < expected) {
-            return refuse(Discard.TRUNCATED, payload.limit(), expected);
+            return refuse(DiscardReason.TRUNCATED, payload.limit(), expected);
         }
         if (payload.limit() > expected) {
-            return refuse(Discard.TRAILING, payload.limit(), expected);
+            return refuse(DiscardReason.TRAILING, payload.limit(), expected);
         }
-        return intact() ? null : refuse(Discard.CHECKSUM, "from " + datagram.source());
+        return verifyChecksum() ? null : refuse(DiscardReason.CHECKSUM, "from " + datagram.source());
     }
 
-    private boolean intact() {
+    private boolean verifyChecksum() {
         for (ChecksumStyle candidate : ChecksumStyle.values()) {
             if (!isAccepted(candidate)) {
                 continue;
             }
             int covered =
-                    AdvertWriter.covered(
+                    AdvertWriter.pseudoHeaderSum(
                             policy.version(),
                             datagram.source(),
                             datagram.destination(),
@@ -169,58 +169,58 @@ public final class AdvertReader {
                 : policy.checksums().contains(candidate);
     }
 
-    private @Nullable Refused meantForUs() {
-        if (octet(1) != policy.vrid()) {
-            return refuse(Discard.VRID, octet(1), policy.vrid());
+    private @Nullable Discarded checkRouter() {
+        if (unsignedByte(1) != policy.vrid()) {
+            return refuse(DiscardReason.VRID, unsignedByte(1), policy.vrid());
         }
         if (policy.addressOwner() && policy.strict()) {
-            return refuse(Discard.LOCAL_OWNER, "from " + datagram.source());
+            return refuse(DiscardReason.LOCAL_OWNER, "from " + datagram.source());
         }
-        if (policy.addressOwner() && octet(2) == Vrrp.PRIORITY_OWNER) {
-            remarks.add(Remark.TWO_OWNERS);
+        if (policy.addressOwner() && unsignedByte(2) == Vrrp.PRIORITY_OWNER) {
+            warnings.add(AdvertWarning.TWO_OWNERS);
         }
         // RFC 9568 section 5.2.5 says to ignore an advert without addresses. keepalived can run
         // without any, so accept one if none are configured here either.
-        boolean none = octet(3) == 0 && !policy.addresses().isEmpty();
-        return none ? refuse(Discard.NO_ADDRESSES, 0, policy.addresses().size()) : null;
+        boolean none = unsignedByte(3) == 0 && !policy.addresses().isEmpty();
+        return none ? refuse(DiscardReason.NO_ADDRESSES, 0, policy.addresses().size()) : null;
     }
 
-    private @Nullable Refused agreesV2() {
-        int type = octet(4);
+    private @Nullable Discarded checkV2Fields() {
+        int type = unsignedByte(4);
         if (type > 2) {
-            return refuse(Discard.AUTHENTICATION_UNKNOWN, "type " + type);
+            return refuse(DiscardReason.AUTHENTICATION_UNKNOWN, "type " + type);
         }
         if (type != policy.authentication().type()) {
-            return refuse(Discard.AUTHENTICATION_MISMATCH, type, policy.authentication().type());
+            return refuse(DiscardReason.AUTHENTICATION_MISMATCH, type, policy.authentication().type());
         }
-        long data = payload.getLong(payload.limit() - Authentication.DATA_OCTETS);
+        long data = payload.getLong(payload.limit() - Authentication.DATA_BYTES);
         // Comparing the password as one long takes constant time.
         if (policy.authentication() instanceof Authentication.Password(long expected)
                 && data != expected) {
-            return refuse(Discard.AUTHENTICATION_FAILED, "from " + datagram.source());
+            return refuse(DiscardReason.AUTHENTICATION_FAILED, "from " + datagram.source());
         }
-        return octet(5) == policy.interval().seconds()
+        return unsignedByte(5) == policy.interval().seconds()
                 ? null
-                : refuse(Discard.INTERVAL_MISMATCH, octet(5), policy.interval().seconds());
+                : refuse(DiscardReason.INTERVAL_MISMATCH, unsignedByte(5), policy.interval().seconds());
     }
 
-    private @Nullable Refused agreesV3() {
+    private @Nullable Discarded checkV3Fields() {
         int centiseconds = v3Centiseconds();
         if (centiseconds == 0) {
-            return refuse(Discard.INTERVAL_ZERO, 0, policy.interval().centiseconds());
+            return refuse(DiscardReason.INTERVAL_ZERO, 0, policy.interval().centiseconds());
         }
         if (centiseconds != policy.interval().centiseconds()) {
-            remarks.add(Remark.INTERVAL_DIFFERS);
+            warnings.add(AdvertWarning.INTERVAL_DIFFERS);
         }
         return null;
     }
 
-    private @Nullable Refused sameAddresses(List<IpAddress> addresses) {
+    private @Nullable Discarded checkAddresses(List<IpAddress> addresses) {
         if (policy.strict()
                 && datagram.source().v6()
                 && !addresses.isEmpty()
                 && !isLinkLocal(addresses.getFirst())) {
-            return refuse(Discard.FIRST_NOT_LINK_LOCAL, addresses.getFirst().toString());
+            return refuse(DiscardReason.FIRST_NOT_LINK_LOCAL, addresses.getFirst().toString());
         }
         if (policy.addressCheck() == AddressCheck.SKIP) {
             return null;
@@ -229,22 +229,22 @@ public final class AdvertReader {
         if (sameCount && new HashSet<>(addresses).containsAll(policy.addresses())) {
             return null;
         }
-        remarks.add(Remark.ADDRESSES_DIFFER);
+        warnings.add(AdvertWarning.ADDRESSES_DIFFER);
         // RFC 3768 section 7.1: an advert from the address owner is accepted anyway.
-        if (policy.addressCheck() == AddressCheck.REMARK || octet(2) == Vrrp.PRIORITY_OWNER) {
+        if (policy.addressCheck() == AddressCheck.REMARK || unsignedByte(2) == Vrrp.PRIORITY_OWNER) {
             return null;
         }
         return sameCount
-                ? refuse(Discard.ADDRESS_LIST, addresses + ", expected " + policy.addresses())
-                : refuse(Discard.ADDRESS_COUNT, addresses.size(), policy.addresses().size());
+                ? refuse(DiscardReason.ADDRESS_LIST, addresses + ", expected " + policy.addresses())
+                : refuse(DiscardReason.ADDRESS_COUNT, addresses.size(), policy.addresses().size());
     }
 
     private List<IpAddress> addresses() {
         List<IpAddress> addresses = new ArrayList<>();
-        byte[] octets = new byte[Vrrp.addressOctets(datagram.source().v6())];
-        for (int i = 0; i < octet(3); i++) {
-            payload.get(Vrrp.HEADER_OCTETS + i * octets.length, octets);
-            addresses.add(IpAddress.ofBytes(octets));
+        byte[] bytes = new byte[Vrrp.addressBytes(datagram.source().v6())];
+        for (int i = 0; i < unsignedByte(3); i++) {
+            payload.get(Vrrp.HEADER_BYTES + i * bytes.length, bytes);
+            addresses.add(IpAddress.ofBytes(bytes));
         }
         return addresses;
     }
@@ -253,7 +253,7 @@ public final class AdvertReader {
         return payload.getShort(4) & V3_INTERVAL_BITS;
     }
 
-    private int octet(int index) {
+    private int unsignedByte(int index) {
         return payload.get(index) & 0xFF;
     }
 
@@ -265,11 +265,11 @@ public final class AdvertReader {
         return address.high() >>> 54 == 0xFE80 >>> 6;
     }
 
-    private static Refused refuse(Discard reason, int found, int expected) {
+    private static Discarded refuse(DiscardReason reason, int found, int expected) {
         return refuse(reason, found + ", expected " + expected);
     }
 
-    private static Refused refuse(Discard reason, String detail) {
-        return new Refused(reason, detail);
+    private static Discarded refuse(DiscardReason reason, String detail) {
+        return new Discarded(reason, detail);
     }
 }

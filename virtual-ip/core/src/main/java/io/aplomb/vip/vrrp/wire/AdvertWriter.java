@@ -32,9 +32,9 @@ public final class AdvertWriter {
         boolean v2 = advert.version() == VrrpVersion.V2;
         Check.argument(!v2 || !source.v6(), "version 2 supports only IPv4");
         int length =
-                Vrrp.HEADER_OCTETS
-                        + advert.addresses().size() * Vrrp.addressOctets(source.v6())
-                        + (v2 ? Authentication.DATA_OCTETS : 0);
+                Vrrp.HEADER_BYTES
+                        + advert.addresses().size() * Vrrp.addressBytes(source.v6())
+                        + (v2 ? Authentication.DATA_BYTES : 0);
         ByteBuffer out = ByteBuffer.allocate(length);
         out.put((byte) (advert.version().number() << 4 | Vrrp.TYPE_ADVERTISEMENT));
         out.put((byte) advert.vrid());
@@ -51,29 +51,29 @@ public final class AdvertWriter {
         if (v2) {
             out.putLong(advert.authentication().data());
         }
-        int sum = covered(advert.version(), source, destination, style, length);
+        int sum = pseudoHeaderSum(advert.version(), source, destination, style, length);
         int checksum = InternetChecksum.field(InternetChecksum.add(sum, out.array()));
         return out.putShort(CHECKSUM_OFFSET, (short) checksum).array();
     }
 
     /** Returns the sum of the pseudo-header, or 0 if the checksum covers only the message. */
-    static int covered(
+    static int pseudoHeaderSum(
             VrrpVersion version,
             IpAddress source,
             IpAddress destination,
             ChecksumStyle style,
-            int messageOctets) {
+            int messageBytes) {
         if (version == VrrpVersion.V2) {
             return 0;
         }
         if (source.v6()) {
-            return InternetChecksum.pseudoHeader(source, destination, messageOctets);
+            return InternetChecksum.pseudoHeader(source, destination, messageBytes);
         }
         return switch (style) {
             case MESSAGE -> 0;
-            case PSEUDO_HEADER -> InternetChecksum.pseudoHeader(source, destination, messageOctets);
+            case PSEUDO_HEADER -> InternetChecksum.pseudoHeader(source, destination, messageBytes);
             case PSEUDO_HEADER_OF_GROUP ->
-                    InternetChecksum.pseudoHeader(source, Vrrp.GROUP_V4, messageOctets);
+                    InternetChecksum.pseudoHeader(source, Vrrp.GROUP_V4, messageBytes);
         };
     }
 }

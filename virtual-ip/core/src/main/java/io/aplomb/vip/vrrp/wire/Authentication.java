@@ -7,7 +7,7 @@ public sealed interface Authentication {
     None NONE = new None();
 
     /** Size of the authentication data field (RFC 2338 section 5.3.10). */
-    int DATA_OCTETS = 8;
+    int DATA_BYTES = 8;
 
     /** Returns the value of the Auth Type field. */
     int type();
@@ -42,17 +42,17 @@ public sealed interface Authentication {
         }
     }
 
-    /** Returns a password made of the first eight bytes, truncating as keepalived does; see {@link #isCut}. */
-    static Password password(byte[] octets) {
+    /** Returns a password made of the first eight bytes, truncating as keepalived does; see {@link #isTruncated}. */
+    static Password password(byte[] bytes) {
         long data = 0;
-        for (int i = 0; i < DATA_OCTETS; i++) {
-            data = data << 8 | (i < octets.length ? octets[i] & 0xFF : 0);
+        for (int i = 0; i < DATA_BYTES; i++) {
+            data = data << 8 | (i < bytes.length ? bytes[i] & 0xFF : 0);
         }
         return new Password(data);
     }
 
     /** Returns whether {@link #password} would truncate these bytes. */
-    static boolean isCut(byte[] octets) {
-        return octets.length > DATA_OCTETS;
+    static boolean isTruncated(byte[] bytes) {
+        return bytes.length > DATA_BYTES;
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Received packet of IP protocol 112. @param hopLimit the TTL or hop limit on arrival, 0 to 255 @param payload the data after the IP header, which must not be modified afterwards */
 public record Datagram(IpAddress source, IpAddress destination, int hopLimit, byte[] payload) {
 
-    private static final int MIN_HEADER_OCTETS = 20;
+    private static final int MIN_HEADER_BYTES = 20;
     private static final int FRAGMENT_BITS = 0x3FFF;
 
     /** Checks that source and destination are of one family. */
@@ -17,27 +17,27 @@ public record Datagram(IpAddress source, IpAddress destination, int hopLimit, by
         Check.argument(source.v6() == destination.v6(), "source and destination must be of one family");
     }
 
-    /** Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns null if it is truncated, padded, a fragment or not VRRP. @param octets buffer that holds the packet at offset 0 @param length number of bytes received */
-    public static @Nullable Datagram ofIpv4Packet(byte[] octets, int length) {
-        Check.index(length, octets.length + 1);
-        if (length < MIN_HEADER_OCTETS || octets[0] >>> 4 != 4) {
+    /** Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns null if it is truncated, padded, a fragment or not VRRP. @param bytes buffer that holds the packet at offset 0 @param length number of bytes received */
+    public static @Nullable Datagram ofIpv4Packet(byte[] bytes, int length) {
+        Check.index(length, bytes.length + 1);
+        if (length < MIN_HEADER_BYTES || bytes[0] >>> 4 != 4) {
             return null;
         }
-        ByteBuffer packet = ByteBuffer.wrap(octets, 0, length);
-        int headerOctets = (octets[0] & 0x0F) * 4;
-        int totalOctets = packet.getShort(2) & 0xFFFF;
-        if (headerOctets < MIN_HEADER_OCTETS
-                || headerOctets > length
-                || totalOctets != length
+        ByteBuffer packet = ByteBuffer.wrap(bytes, 0, length);
+        int headerBytes = (bytes[0] & 0x0F) * 4;
+        int totalBytes = packet.getShort(2) & 0xFFFF;
+        if (headerBytes < MIN_HEADER_BYTES
+                || headerBytes > length
+                || totalBytes != length
                 || (packet.getShort(6) & FRAGMENT_BITS) != 0
-                || (octets[9] & 0xFF) != Vrrp.PROTOCOL) {
+                || (bytes[9] & 0xFF) != Vrrp.PROTOCOL) {
             return null;
         }
         return new Datagram(
                 IpAddress.v4(packet.getInt(12)),
                 IpAddress.v4(packet.getInt(16)),
-                octets[8] & 0xFF,
-                Arrays.copyOfRange(octets, headerOctets, length));
+                bytes[8] & 0xFF,
+                Arrays.copyOfRange(bytes, headerBytes, length));
     }
 
     /** Returns the VRID, by which the caller dispatches the packet, or the invalid VRID 0 if the payload is too short. */

@@ -7,20 +7,20 @@ import java.util.Map;
 /** Counts of discarded adverts by reason. Not thread-safe. */
 public final class DiscardCounters {
 
-    private final long[] counts = new long[Discard.values().length];
+    private final long[] counts = new long[DiscardReason.values().length];
 
-    public void count(Discard reason) {
+    public void count(DiscardReason reason) {
         counts[reason.ordinal()]++;
     }
 
-    public long of(Discard reason) {
+    public long of(DiscardReason reason) {
         return counts[reason.ordinal()];
     }
 
     /** Returns a copy with an entry for every reason. */
-    public Map<Discard, Long> snapshot() {
-        Map<Discard, Long> copy = new EnumMap<>(Discard.class);
-        for (Discard reason : Discard.values()) {
+    public Map<DiscardReason, Long> snapshot() {
+        Map<DiscardReason, Long> copy = new EnumMap<>(DiscardReason.class);
+        for (DiscardReason reason : DiscardReason.values()) {
             copy.put(reason, of(reason));
         }
         return Collections.unmodifiableMap(copy);

@@ -11,18 +11,18 @@ final class InternetChecksum {
     private InternetChecksum() {}
 
     /** Adds bytes to a sum. An odd last byte is the upper half of a 16-bit value. */
-    static int add(int sum, byte[] octets) {
+    static int add(int sum, byte[] bytes) {
         long total = sum;
-        for (int i = 0; i < octets.length; i++) {
-            total += (octets[i] & 0xFF) << ((i & 1) == 0 ? 8 : 0);
+        for (int i = 0; i < bytes.length; i++) {
+            total += (bytes[i] & 0xFF) << ((i & 1) == 0 ? 8 : 0);
         }
         return fold(total);
     }
 
     /** Returns the sum of the pseudo-header (RFC 8200 section 8.1 for IPv6, RFC 9293 section 3.1 for IPv4). One formula serves both, because zero padding does not change the sum. */
-    static int pseudoHeader(IpAddress source, IpAddress destination, int messageOctets) {
+    static int pseudoHeader(IpAddress source, IpAddress destination, int messageBytes) {
         int sum = add(add(0, source.toBytes()), destination.toBytes());
-        return fold((long) sum + messageOctets + Vrrp.PROTOCOL);
+        return fold((long) sum + messageBytes + Vrrp.PROTOCOL);
     }
 
     /** Returns the checksum field for a message that has this sum while the field is zero. */

@@ -25,14 +25,14 @@ public final class Vrrp {
     public static final int PRIORITY_OWNER = 255;
 
     /** Size of the header before the addresses, in both versions. */
-    static final int HEADER_OCTETS = 8;
+    static final int HEADER_BYTES = 8;
 
     /** The only packet type (RFC 9568 section 5.2.2). */
     static final int TYPE_ADVERTISEMENT = 1;
 
     private static final int MAX_COUNT = 255;
-    private static final int IPV4_HEADER_OCTETS = 20;
-    private static final int IPV6_HEADER_OCTETS = 40;
+    private static final int IPV4_HEADER_BYTES = 20;
+    private static final int IPV6_HEADER_BYTES = 40;
 
     private Vrrp() {}
 
@@ -48,15 +48,15 @@ public final class Vrrp {
     }
 
     /** Returns the maximum number of addresses in an unfragmented advert, as limited by the MTU and the count field. */
-    public static int maxAddresses(VrrpVersion version, boolean v6, int mtuOctets) {
-        int overhead = (v6 ? IPV6_HEADER_OCTETS : IPV4_HEADER_OCTETS) + HEADER_OCTETS;
+    public static int maxAddresses(VrrpVersion version, boolean v6, int mtuBytes) {
+        int overhead = (v6 ? IPV6_HEADER_BYTES : IPV4_HEADER_BYTES) + HEADER_BYTES;
         if (version == VrrpVersion.V2) {
-            overhead += Authentication.DATA_OCTETS;
+            overhead += Authentication.DATA_BYTES;
         }
-        return Math.clamp((mtuOctets - overhead) / addressOctets(v6), 0, MAX_COUNT);
+        return Math.clamp((mtuBytes - overhead) / addressBytes(v6), 0, MAX_COUNT);
     }
 
-    static int addressOctets(boolean v6) {
+    static int addressBytes(boolean v6) {
         return v6 ? 16 : 4;
     }
 }

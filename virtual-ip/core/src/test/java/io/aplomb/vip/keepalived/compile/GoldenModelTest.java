@@ -10,7 +10,7 @@ import io.aplomb.testkit.GoldenFiles;
 import io.aplomb.testkit.RecordDump;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.LoadOptions;
-import io.aplomb.vip.keepalived.Loading;
+import io.aplomb.vip.keepalived.TestConfigs;
 import io.aplomb.vip.keepalived.MemoryFiles;
 import io.aplomb.vip.model.VrrpConfig;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class GoldenModelTest {
 
     @ParameterizedTest
     @MethodSource("configurations")
-    void load_configuration_saysAndGivesWhatIsExpected(Path file) throws IOException {
+    void load_configuration_matchesGoldenFile(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
         KeepalivedFiles files =
                 new MemoryFiles(
@@ -65,13 +65,13 @@ final class GoldenModelTest {
                                 "# names\n300 slow\n"));
         LoadResult result = KeepalivedConfig.load(name, files, LoadOptions.forHost("lb1", 1));
         VrrpConfig config = result.config();
-        String said =
-                Loading.render(result) + "-- model\n" + (config == null ? "none\n" : dump(config));
+        String output =
+                TestConfigs.render(result) + "-- model\n" + (config == null ? "none\n" : dump(config));
         Path expected = file.resolveSibling(name + ".expected");
         if (GoldenFiles.isRecording()) {
-            Files.writeString(expected, said);
+            Files.writeString(expected, output);
         }
-        assertThat(said).isEqualTo(Files.readString(expected));
+        assertThat(output).isEqualTo(Files.readString(expected));
     }
 
     private static String dump(Record model) {

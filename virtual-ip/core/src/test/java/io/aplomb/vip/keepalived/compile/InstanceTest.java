@@ -1,9 +1,9 @@
 package io.aplomb.vip.keepalived.compile;
 
-import static io.aplomb.vip.keepalived.Loading.errors;
-import static io.aplomb.vip.keepalived.Loading.instance;
-import static io.aplomb.vip.keepalived.Loading.model;
-import static io.aplomb.vip.keepalived.Loading.warnings;
+import static io.aplomb.vip.keepalived.TestConfigs.errors;
+import static io.aplomb.vip.keepalived.TestConfigs.instance;
+import static io.aplomb.vip.keepalived.TestConfigs.model;
+import static io.aplomb.vip.keepalived.TestConfigs.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -55,7 +55,7 @@ final class InstanceTest {
     }
 
     @Test
-    void global_afterTheInstance_countsAllTheSame() {
+    void global_afterTheInstance_stillApplies() {
         Instance instance =
                 model(instance("A", "") + "global_defs {\nvrrp_garp_master_repeat 9\n}\n")
                         .instances()
@@ -75,7 +75,7 @@ final class InstanceTest {
     }
 
     @Test
-    void password_ofNonAsciiCharacters_isCutByOctets() {
+    void password_ofNonAsciiCharacters_isCutByBytes() {
         Instance instance =
                 instance(
                         "authentication {\nauth_type PASS\nauth_pass \u00e9\u00e9\u00e9\u00e9x\n}");
@@ -102,7 +102,7 @@ final class InstanceTest {
     }
 
     @Test
-    void address_v6OfOneHost_isDeprecatedUnlessTold() {
+    void address_v6Host_isDeprecatedByDefault() {
         Instance instance =
                 instance(
                         "virtual_ipaddress_excluded { 2001:db8::1\n2001:db8::2/64\n"
@@ -130,7 +130,7 @@ final class InstanceTest {
     }
 
     @Test
-    void unicastKeyword_withoutPeers_isSaidWithItsPlace() {
+    void unicastKeyword_withoutPeers_isReportedWithPosition() {
         assertThat(warnings(instance("A", "unicast_peer { }")))
                 .containsExactly(
                         "5: 'unicast_peer' without any unicast_peer: adverts are sent by multicast");
@@ -143,7 +143,7 @@ final class InstanceTest {
     }
 
     @Test
-    void script_thatNamesNoProgram_isSaidOnceWithTheCause() {
+    void script_withoutProgram_isReportedOnce() {
         assertThat(errors("vrrp_script s { interval 3 }\n" + instance("A", "track_script { s }")))
                 .containsExactly("1: vrrp_script 's' has no script");
         assertThat(errors("vrrp_script s { script \"\" }\n" + instance("A", "track_script { s }")))
@@ -157,7 +157,7 @@ final class InstanceTest {
     }
 
     @Test
-    void route_withoutInterface_isNotWatched() {
+    void route_withoutInterface_isNotTracked() {
         Instance instance =
                 instance("virtual_routes { 10.7.0.0/16 via 10.0.0.7\n10.8.0.0/16 dev eth9 }");
         assertThat(instance.routes())
@@ -217,7 +217,7 @@ final class InstanceTest {
     }
 
     @Test
-    void virtualMac_ofFiveOctets_endsInTheRouterId() {
+    void virtualMac_ofFiveBytes_endsInTheRouterId() {
         assertThat(
                         Objects.requireNonNull(instance("use_vmac 02:00:00:00:01").virtualMac())
                                 .address())

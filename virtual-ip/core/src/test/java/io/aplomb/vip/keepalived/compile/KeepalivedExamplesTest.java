@@ -3,8 +3,8 @@ package io.aplomb.vip.keepalived.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.ProjectFolder;
-import io.aplomb.vip.keepalived.Loading;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.vip.keepalived.TestConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +30,13 @@ class KeepalivedExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void example_ofThePages_loads(Example example) {
-        LoadResult result = Loading.load(example.text());
+        LoadResult result = TestConfigs.load(example.text());
 
-        assertThat(Loading.found(result, Severity.ERROR)).isEmpty();
+        assertThat(TestConfigs.found(result, Severity.ERROR)).isEmpty();
     }
 
     private static List<Example> examples() throws IOException {
-        Path root = ProjectFolder.root();
+        Path root = ProjectDirectory.root();
         List<Example> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(root.resolve("docs"))) {
             for (Path page : paths.filter(path -> path.toString().endsWith(".md")).toList()) {

@@ -3,7 +3,7 @@ package io.aplomb.vip.keepalived.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Severity;
-import io.aplomb.vip.keepalived.Loading;
+import io.aplomb.vip.keepalived.TestConfigs;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 final class NotifyScriptCheckTest {
 
     private static List<String> warnings(String lines, String script) {
-        return Loading.found(
-                Loading.load(Loading.instance("VI_1", lines), Map.of("/etc/n.sh", script)),
+        return TestConfigs.found(
+                TestConfigs.load(TestConfigs.instance("VI_1", lines), Map.of("/etc/n.sh", script)),
                 Severity.WARNING);
     }
 

@@ -39,10 +39,10 @@ final class LanguageTest {
     }
 
     private static String show(Statement statement) {
-        String words =
+        String tokens =
                 String.join("|", statement.terms().stream().map(t -> t.word().text()).toList());
         Block block = statement.block();
-        return block == null ? words : words + "{" + show(block) + "}";
+        return block == null ? tokens : tokens + "{" + show(block) + "}";
     }
 
     private List<String> problems() {
@@ -78,7 +78,7 @@ final class LanguageTest {
     }
 
     @Test
-    void quotes_ofBothKinds_keepBlanksAndJoinWords() {
+    void quotes_ofBothKinds_keepWhitespaceAndConcatenate() {
         assertThat(read("a \"b c\" 'd \"e'  f\" g \"h\n")).isEqualTo("a|b c|d \"e|f g h");
         assertThat(problems()).isEmpty();
     }
@@ -97,7 +97,7 @@ final class LanguageTest {
     }
 
     @Test
-    void definition_isPutInWhereUsed() {
+    void definition_isSubstituted() {
         assertThat(read("$A=eth0\nx $A\ny ${A}.1\nz $A.1 $B ${_HASH} ${_BANG}\n"))
                 .isEqualTo("x|eth0; y|eth0.1; z|$A.1|$B|#|!");
     }
@@ -117,7 +117,7 @@ final class LanguageTest {
     }
 
     @Test
-    void definition_ofSeveralLines_isPutInAsLines() {
+    void definition_multiLine_isSubstitutedAsLines() {
         assertThat(
                         read(
                                 """
@@ -141,7 +141,7 @@ final class LanguageTest {
     }
 
     @Test
-    void definition_usedInsideAnother_isPutInToo() {
+    void definition_nested_isSubstituted() {
         assertThat(
                         read(
                                 """
@@ -177,7 +177,7 @@ final class LanguageTest {
     }
 
     @Test
-    void parameter_predefined_tellsWhereAndWho() {
+    void parameter_predefined_expandsDirectoryAndId() {
         assertThat(read("a ${_PWD}/x ${_INSTANCE}\n")).isEqualTo("a|/etc/k/x|main");
         String random = read("${_RANDOM 3 5} ${_RANDOM 3 5} ${_RANDOM}\n");
         assertThat(random)
@@ -198,7 +198,7 @@ final class LanguageTest {
     }
 
     @Test
-    void sequence_writesTheRestOfItsLineForEachTurn() {
+    void sequence_repeatsRestOfLine() {
         assertThat(read("~SEQ(N, 0, 3) 10.0.${N}.1\n"))
                 .isEqualTo("10.0.0.1; 10.0.1.1; 10.0.2.1; 10.0.3.1");
         assertThat(read("~SEQ(N, 2) a $N\n~SEQ(N, -2) b $N\n~SEQ(N, 5, -2, 1) c $N\n"))

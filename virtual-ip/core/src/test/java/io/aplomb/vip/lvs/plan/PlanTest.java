@@ -2,7 +2,7 @@ package io.aplomb.vip.lvs.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.vip.lvs.Servers;
+import io.aplomb.vip.lvs.VirtualServerBuilder;
 import io.aplomb.vip.lvs.plan.Balancer.Destination;
 import io.aplomb.vip.lvs.plan.Balancer.HashKey;
 import io.aplomb.vip.lvs.plan.Balancer.Picker;
@@ -21,37 +21,37 @@ import org.junit.jupiter.api.Test;
 class PlanTest {
 
     @Test
-    void rr_takesTurnsWhateverTheWeight() {
-        assertThat(picker(new Servers().weights(3, 1, 0)))
-                .isEqualTo(new Picker.Turns(List.of(0, 1)));
+    void rr_ignoresWeights() {
+        assertThat(picker(new VirtualServerBuilder().weights(3, 1, 0)))
+                .isEqualTo(new Picker.RoundRobin(List.of(0, 1)));
     }
 
     @Test
-    void wrr_takesTurnsAsIpvsDoes() {
+    void wrr_matchesIpvsSequence() {
         // The sequence of the kernel's documentation: weights 4, 3, 2 give AABABCABC.
-        Servers servers = new Servers().scheduler(Scheduler.WRR);
+        VirtualServerBuilder servers = new VirtualServerBuilder().scheduler(Scheduler.WRR);
         assertThat(picker(servers.weights(4, 3, 2)))
-                .isEqualTo(new Picker.Turns(List.of(0, 0, 1, 0, 1, 2, 0, 1, 2)));
-        assertThat(picker(servers.weights(100, 50))).isEqualTo(new Picker.Turns(List.of(0, 0, 1)));
+                .isEqualTo(new Picker.RoundRobin(List.of(0, 0, 1, 0, 1, 2, 0, 1, 2)));
+        assertThat(picker(servers.weights(100, 50))).isEqualTo(new Picker.RoundRobin(List.of(0, 0, 1)));
     }
 
     @Test
-    void wrr_ofALongSequence_isDrawnWithTheSameShares() {
-        Servers servers = new Servers().scheduler(Scheduler.WRR).weights(65_535, 1);
-        Picker.Chance chance = (Picker.Chance) picker(servers);
-        assertThat(chance.shares()).containsExactly(65_535, 1);
-        assertThat(chance.total()).isEqualTo(65_536);
+    void wrr_longSequence_usesWeightedRandom() {
+        VirtualServerBuilder servers = new VirtualServerBuilder().scheduler(Scheduler.WRR).weights(65_535, 1);
+        Picker.WeightedRandom random = (Picker.WeightedRandom) picker(servers);
+        assertThat(random.shares()).containsExactly(65_535, 1);
+        assertThat(random.total()).isEqualTo(65_536);
     }
 
     @Test
     void sh_sharesTheBucketsByWeight_andADeadServerMovesOnlyItsOwnClients() {
-        VirtualServer server = new Servers().scheduler(Scheduler.SH).weights(2, 1, 1).build();
+        VirtualServer server = new VirtualServerBuilder().scheduler(Scheduler.SH).weights(2, 1, 1).build();
         VirtualServerState state = started(server);
         List<Integer> before = buckets(server, state.pool());
         assertThat(before).hasSize(256);
         assertThat(Collections.frequency(before, 0)).isEqualTo(128);
         assertThat(Collections.frequency(before, 1)).isEqualTo(64);
-        var _ = state.checked(1, 0, false, 0);
+        var _ = state.onCheckChanged(1, 0, false, 0);
         List<Integer> after = buckets(server, state.pool());
         for (int i = 0; i < before.size(); i++) {
             if (before.get(i) != 1) {
@@ -61,7 +61,7 @@ class PlanTest {
         assertThat(Collections.frequency(after, 1)).isZero();
         // Two thirds of the 64 reassigned buckets go to the server with twice the weight.
         assertThat(Collections.frequency(after, 0)).isBetween(170, 172);
-        var _ = state.checked(1, 0, true, 0);
+        var _ = state.onCheckChanged(1, 0, true, 0);
         assertThat(buckets(server, state.pool())).isEqualTo(before);
     }
 
@@ -69,7 +69,7 @@ class PlanTest {
     void hashes_ofManyServers_haveBucketsForAll() {
         int[] weights = new int[300];
         Arrays.fill(weights, 1);
-        VirtualServer server = new Servers().scheduler(Scheduler.SH).weights(weights).build();
+        VirtualServer server = new VirtualServerBuilder().scheduler(Scheduler.SH).weights(weights).build();
         List<Integer> buckets = buckets(server, started(server).pool());
         assertThat(buckets).hasSize(2048);
         for (int slot = 0; slot < 300; slot++) {
@@ -79,34 +79,34 @@ class PlanTest {
 
     @Test
     void hashKeys_ofSchedulersAndOptions() {
-        assertThat(key(new Servers().scheduler(Scheduler.SH))).isEqualTo(HashKey.SOURCE);
-        assertThat(key(new Servers().scheduler(Scheduler.SH).hashPort()))
+        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.SH))).isEqualTo(HashKey.SOURCE);
+        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.SH).hashPort()))
                 .isEqualTo(HashKey.SOURCE_AND_PORT);
-        assertThat(key(new Servers().scheduler(Scheduler.DH))).isEqualTo(HashKey.DESTINATION);
+        assertThat(key(new VirtualServerBuilder().scheduler(Scheduler.DH))).isEqualTo(HashKey.DESTINATION);
         Picker.Hashed unweighted =
-                (Picker.Hashed) picker(new Servers().scheduler(Scheduler.DH).weights(9, 1));
+                (Picker.Hashed) picker(new VirtualServerBuilder().scheduler(Scheduler.DH).weights(9, 1));
         assertThat(Collections.frequency(unweighted.buckets(), 1)).isEqualTo(128);
     }
 
     @Test
     void destinations_drainedKeepTheirClients_failedDoNot() {
-        VirtualServer drained = new Servers().weights(1, 0).inhibit().build();
+        VirtualServer drained = new VirtualServerBuilder().weights(1, 0).inhibit().build();
         VirtualServerState state = started(drained);
         assertThat(slots(drained, state.pool())).containsExactly(0, 1);
-        var _ = state.checked(0, 0, false, 0);
+        var _ = state.onCheckChanged(0, 0, false, 0);
         assertThat(slots(drained, state.pool())).containsExactly(1);
         assertThat(NftablesPlan.balancers(drained, state.pool()).getFirst().picker())
-                .isEqualTo(new Picker.Nobody());
+                .isEqualTo(new Picker.Reject());
     }
 
     @Test
     void services_getABalancerEach_andPortsWhereNoneAreGiven() {
         VirtualServer server =
-                new Servers()
+                new VirtualServerBuilder()
                         .services(
-                                Servers.at("10.0.0.1", 80),
+                                VirtualServerBuilder.at("10.0.0.1", 80),
                                 new Service.Addresses(
-                                        Servers.ip("10.0.0.2"), Servers.ip("10.0.0.4"), 81),
+                                        VirtualServerBuilder.ip("10.0.0.2"), VirtualServerBuilder.ip("10.0.0.4"), 81),
                                 new Service.Mark(7, false))
                         .port(0)
                         .weights(1)
@@ -123,10 +123,10 @@ class PlanTest {
     @Test
     void ipvs_hasAnEntryForEachAddress_andPortZeroBehindMarks() {
         VirtualServer server =
-                new Servers()
+                new VirtualServerBuilder()
                         .services(
                                 new Service.Addresses(
-                                        Servers.ip("10.0.0.2"), Servers.ip("10.0.0.4"), 81),
+                                        VirtualServerBuilder.ip("10.0.0.2"), VirtualServerBuilder.ip("10.0.0.4"), 81),
                                 new Service.Mark(7, false))
                         .forwarding(Forwarding.TUN)
                         .port(8080)
@@ -144,22 +144,22 @@ class PlanTest {
     @Test
     void ipvs_refusesARangeThatHasNoEnd() {
         VirtualServer server =
-                new Servers()
+                new VirtualServerBuilder()
                         .protocol(Protocol.UDP)
                         .services(
                                 new Service.Addresses(
-                                        Servers.ip("2001:db8::"), Servers.ip("2001:db9::"), 53))
+                                        VirtualServerBuilder.ip("2001:db8::"), VirtualServerBuilder.ip("2001:db9::"), 53))
                         .build();
         assertThat(IpvsPlan.refusals(server)).hasSize(1);
         assertThat(NftablesPlan.refusals(server)).isEmpty();
     }
 
-    private static Picker picker(Servers servers) {
+    private static Picker picker(VirtualServerBuilder servers) {
         VirtualServer server = servers.build();
         return NftablesPlan.balancers(server, started(server).pool()).getFirst().picker();
     }
 
-    private static HashKey key(Servers servers) {
+    private static HashKey key(VirtualServerBuilder servers) {
         return ((Picker.Hashed) picker(servers)).key();
     }
 

@@ -2,7 +2,7 @@ package io.aplomb.vip.lvs.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.vip.lvs.Servers;
+import io.aplomb.vip.lvs.VirtualServerBuilder;
 import io.aplomb.vip.lvs.pool.CheckState.Step;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class CheckStateTest {
 
     @Test
     void failures_afterAllRetries_bringItDown() {
-        CheckState check = new CheckState(Servers.timing(2, false));
+        CheckState check = new CheckState(VirtualServerBuilder.timing(2, false));
         assertThat(check.report(false)).isEqualTo(RETRIES);
         assertThat(check.report(false)).isEqualTo(RETRIES);
         assertThat(check.isUp()).isTrue();
@@ -23,7 +23,7 @@ class CheckStateTest {
 
     @Test
     void success_betweenFailures_givesAllRetriesBack() {
-        CheckState check = new CheckState(Servers.timing(1, false));
+        CheckState check = new CheckState(VirtualServerBuilder.timing(1, false));
         assertThat(check.report(false)).isEqualTo(RETRIES);
         assertThat(check.report(true)).isEqualTo(STAYS);
         assertThat(check.report(false)).isEqualTo(RETRIES);
@@ -32,7 +32,7 @@ class CheckStateTest {
 
     @Test
     void down_knowsNoRetries_andRisesAtTheFirstSuccess() {
-        CheckState check = new CheckState(Servers.timing(5, true));
+        CheckState check = new CheckState(VirtualServerBuilder.timing(5, true));
         assertThat(check.isUp()).isFalse();
         assertThat(check.report(false)).isEqualTo(STAYS);
         assertThat(check.report(false)).isEqualTo(STAYS);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.base.Severity;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.vrrp.advice.Advice.Topic;
-import io.aplomb.vip.vrrp.router.Election;
+import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
 import io.aplomb.vip.vrrp.track.TrackedItem;
@@ -26,7 +26,7 @@ class WeightAdviceTest {
     }
 
     @Test
-    void positiveWeight_whoseLossLeavesTheHighest_isExplained() {
+    void positiveWeight_tooSmallForFailover_isExplained() {
         List<Advice> advice =
                 about(election(150), NEXT_IS_102, TrackedItem.script("check_haproxy", 2));
 
@@ -46,7 +46,7 @@ class WeightAdviceTest {
     }
 
     @Test
-    void weightAdvised_doesMove() {
+    void suggestedWeight_causesFailover() {
         assertThat(about(election(150), NEXT_IS_102, TrackedItem.script("check_haproxy", -49)))
                 .isEmpty();
         assertThat(topics(about(election(150), NEXT_IS_102, TrackedItem.script("s", -48))))
@@ -58,24 +58,24 @@ class WeightAdviceTest {
     }
 
     @Test
-    void reversedItem_whoseFailureIsWelcome_needsNoAdvice() {
+    void reversedItem_failureRaisesPriority_needsNoAdvice() {
         assertThat(about(election(150), NEXT_IS_102, TrackedItem.script("s", 5).reversed()))
                 .isEmpty();
     }
 
     @Test
-    void lowerThanThePeer_evenWhenWell_isSaid() {
+    void healthyPriority_belowPeer_isReported() {
         assertThat(topics(about(election(90), NEXT_IS_102, TrackedItem.script("s", 2))))
                 .containsExactly(Topic.NEVER_PREFERRED);
     }
 
     @Test
-    void unknownPeers_raiseNoGuess() {
+    void unknownPeers_giveNoAdvice() {
         assertThat(about(election(150), null, TrackedItem.script("s", 2))).isEmpty();
     }
 
     @Test
-    void fileWithoutBound_raisesNoGuess() {
+    void trackedFile_givesNoAdvice() {
         TrackedItem file = new TrackedItem(TrackedItem.Kind.FILE, "f", 1, false);
 
         assertThat(about(election(150), NEXT_IS_102, file)).isEmpty();
@@ -114,13 +114,13 @@ class WeightAdviceTest {
 
         assertThat(topics(about(election(255), NEXT_IS_102, item)))
                 .containsExactly(Topic.OWNER_IGNORES_WEIGHTS);
-        assertThat(topics(WeightAdvice.about(config(election(100), item), true, NEXT_IS_102)))
+        assertThat(topics(WeightAdvice.analyze(config(election(100), item), true, NEXT_IS_102)))
                 .containsExactly(Topic.GROUP_IGNORES_WEIGHTS);
     }
 
     @Test
-    void nopreempt_fightsWeights() {
-        Election nopreempt = election(101).withPreempt(false, 0);
+    void nopreempt_withWeights_isReported() {
+        ElectionOptions nopreempt = election(101).withPreempt(false, 0);
 
         assertThat(topics(about(nopreempt, null, TrackedItem.script("s", 2))))
                 .containsExactly(Topic.NOPREEMPT_FIGHTS_WEIGHTS);
@@ -128,9 +128,9 @@ class WeightAdviceTest {
     }
 
     @Test
-    void preemption_withoutEffect_isSaid() {
-        Election master = new Election(100, true, false, 5, 3, false, false);
-        Election both = election(100).withPreempt(false, 5);
+    void preemption_withoutEffect_isReported() {
+        ElectionOptions master = new ElectionOptions(100, true, false, 5, 3, false, false);
+        ElectionOptions both = election(100).withPreempt(false, 5);
 
         assertThat(topics(about(master, null)))
                 .containsExactly(Topic.NOPREEMPT_WITHOUT_EFFECT, Topic.DELAY_WITHOUT_EFFECT);
@@ -138,19 +138,19 @@ class WeightAdviceTest {
     }
 
     @Test
-    void autoPriority_isNoPriorityOfVrrp() {
-        Advice advice = WeightAdvice.aboutAutoPriority(50);
+    void autoPriority_isExplainedAsCpuPriority() {
+        Advice advice = WeightAdvice.forAutoPriority(50);
 
         assertThat(advice.topic()).isEqualTo(Topic.AUTO_PRIORITY);
         assertThat(advice.english()).contains("max_auto_priority 50", "VRRP");
         assertThat(advice.french()).contains("max_auto_priority 50", "VRRP");
     }
 
-    private static Election election(int priority) {
-        return Election.DEFAULT.withPriority(priority);
+    private static ElectionOptions election(int priority) {
+        return ElectionOptions.DEFAULT.withPriority(priority);
     }
 
-    private static RouterConfig config(Election election, TrackedItem... items) {
+    private static RouterConfig config(ElectionOptions election, TrackedItem... items) {
         VirtualAddress address = VirtualAddress.of(IpAddress.v4(1));
         return RouterConfig.of("VI_1", 51, VrrpVersion.V2, List.of(address))
                 .with(election)
@@ -158,8 +158,8 @@ class WeightAdviceTest {
     }
 
     private static List<Advice> about(
-            Election election, @Nullable PeerPriorities peers, TrackedItem... items) {
-        return WeightAdvice.about(config(election, items), false, peers);
+            ElectionOptions election, @Nullable PeerPriorities peers, TrackedItem... items) {
+        return WeightAdvice.analyze(config(election, items), false, peers);
     }
 
     private static List<Topic> topics(List<Advice> advice) {

@@ -1,19 +1,19 @@
 package io.aplomb.vip.vrrp.router;
 
-import static io.aplomb.vip.vrrp.router.Routers.GREATER;
-import static io.aplomb.vip.vrrp.router.Routers.LESSER;
-import static io.aplomb.vip.vrrp.router.Routers.MS;
-import static io.aplomb.vip.vrrp.router.Routers.OWN;
-import static io.aplomb.vip.vrrp.router.Routers.SECOND;
-import static io.aplomb.vip.vrrp.router.Routers.VIP;
-import static io.aplomb.vip.vrrp.router.Routers.advert;
-import static io.aplomb.vip.vrrp.router.Routers.config;
-import static io.aplomb.vip.vrrp.router.Routers.heard;
-import static io.aplomb.vip.vrrp.router.Routers.master;
-import static io.aplomb.vip.vrrp.router.Routers.only;
-import static io.aplomb.vip.vrrp.router.Routers.owner;
-import static io.aplomb.vip.vrrp.router.Routers.sent;
-import static io.aplomb.vip.vrrp.router.Routers.started;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.HIGHER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.LOWER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.MS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.OWN;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.SECOND;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.VIP;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.advert;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.config;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.received;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.master;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.only;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.owner;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.sent;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.started;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.vip.vrrp.wire.AdvertInterval;
@@ -123,7 +123,7 @@ class Rfc9568Test {
     void section_6_4_2_resignation_leavesSkewTime() {
         VirtualRouter router = started(CONFIG);
 
-        List<Effect> effects = router.on(heard(0, LESSER, SECOND), SECOND);
+        List<Effect> effects = router.on(received(0, LOWER_ADDRESS, SECOND), SECOND);
 
         assertThat(effects).containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + SKEW));
     }
@@ -134,7 +134,7 @@ class Rfc9568Test {
     void section_6_4_2_advertOfAtLeastOurs_armsTheTimer(int priority) {
         VirtualRouter router = started(CONFIG);
 
-        List<Effect> effects = router.on(heard(priority, LESSER, SECOND), SECOND);
+        List<Effect> effects = router.on(received(priority, LOWER_ADDRESS, SECOND), SECOND);
 
         assertThat(effects).containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + DOWN));
     }
@@ -145,12 +145,12 @@ class Rfc9568Test {
         VirtualRouter router = started(CONFIG);
         var quick = advert(VrrpVersion.V3, 200, new AdvertInterval(10));
 
-        List<Effect> effects = router.on(new Event.AdvertReceived(quick, LESSER, SECOND), SECOND);
+        List<Effect> effects = router.on(new Event.AdvertReceived(quick, LOWER_ADDRESS, SECOND), SECOND);
 
         long skew = 156 * 100 * MS / 256;
         assertThat(effects)
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + 300 * MS + skew));
-        assertThat(router.on(heard(0, LESSER, 2 * SECOND), 2 * SECOND))
+        assertThat(router.on(received(0, LOWER_ADDRESS, 2 * SECOND), 2 * SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, 2 * SECOND + skew));
     }
 
@@ -159,15 +159,15 @@ class Rfc9568Test {
     void section_6_4_2_lowerAdvert_withPreemption_isDiscarded() {
         VirtualRouter router = started(CONFIG);
 
-        assertThat(router.on(heard(99, GREATER, SECOND), SECOND)).isEmpty();
+        assertThat(router.on(received(99, HIGHER_ADDRESS, SECOND), SECOND)).isEmpty();
     }
 
     /** "If Preempt_Mode is False ...: reset the Active_Down_Timer". */
     @Test
     void section_6_4_2_lowerAdvert_withoutPreemption_armsTheTimer() {
-        VirtualRouter router = started(CONFIG.with(Election.DEFAULT.withPreempt(false, 0)));
+        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(false, 0)));
 
-        assertThat(router.on(heard(1, LESSER, SECOND), SECOND))
+        assertThat(router.on(received(1, LOWER_ADDRESS, SECOND), SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + DOWN));
     }
 
@@ -209,7 +209,7 @@ class Rfc9568Test {
         VirtualRouter router = master(CONFIG);
         long nowNs = DOWN + 400 * MS;
 
-        List<Effect> effects = router.on(heard(0, GREATER, nowNs), nowNs);
+        List<Effect> effects = router.on(received(0, HIGHER_ADDRESS, nowNs), nowNs);
 
         assertThat(effects)
                 .containsExactly(
@@ -224,7 +224,7 @@ class Rfc9568Test {
         VirtualRouter router = master(CONFIG);
         long nowNs = 5 * SECOND;
 
-        List<Effect> effects = router.on(heard(priority, Routers.address(sender), nowNs), nowNs);
+        List<Effect> effects = router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
 
         assertThat(router.state()).isEqualTo(State.BACKUP);
         assertThat(effects)
@@ -238,12 +238,12 @@ class Rfc9568Test {
 
     /** "Set Active_Adver_Interval to Max Advertise Interval ..., recompute the Skew_Time". */
     @Test
-    void section_6_4_3_betterAdvert_teachesItsInterval() {
+    void section_6_4_3_betterAdvert_setsMasterInterval() {
         VirtualRouter router = master(CONFIG);
         var slow = advert(VrrpVersion.V3, 200, new AdvertInterval(400));
 
         List<Effect> effects =
-                router.on(new Event.AdvertReceived(slow, LESSER, 5 * SECOND), 5 * SECOND);
+                router.on(new Event.AdvertReceived(slow, LOWER_ADDRESS, 5 * SECOND), 5 * SECOND);
 
         assertThat(effects).contains(new Effect.SetTimer(Timer.MASTER_DOWN, 5 * SECOND + 4 * DOWN));
     }
@@ -255,7 +255,7 @@ class Rfc9568Test {
         VirtualRouter router = master(CONFIG);
         long nowNs = 5 * SECOND;
 
-        List<Effect> effects = router.on(heard(priority, Routers.address(sender), nowNs), nowNs);
+        List<Effect> effects = router.on(received(priority, RouterFixtures.address(sender), nowNs), nowNs);
 
         assertThat(router.state()).isEqualTo(State.MASTER);
         assertThat(sent(effects)).containsExactly(100);
@@ -268,26 +268,26 @@ class Rfc9568Test {
     @Test
     void section_6_4_3_tie_comparesAddressesUnsigned() {
         VirtualRouter router = new VirtualRouter(CONFIG);
-        router.on(new Event.SourceChanged(Routers.address("10.0.0.1")), 0);
+        router.on(new Event.SourceChanged(RouterFixtures.address("10.0.0.1")), 0);
         router.on(new Event.Startup(), 0);
         router.on(new Event.TimerExpired(Timer.MASTER_DOWN), DOWN);
 
-        router.on(heard(100, Routers.address("200.0.0.1"), DOWN), DOWN);
+        router.on(received(100, RouterFixtures.address("200.0.0.1"), DOWN), DOWN);
 
         assertThat(router.state()).isEqualTo(State.BACKUP);
     }
 
     /** Section 6.1: "Accept_Mode ... if it is not the IPvX address owner". */
     @Test
-    void section_6_1_acceptMode_isForThoseWhoDoNotOwnTheAddress() {
+    void section_6_1_acceptMode_appliesToNonOwners() {
         RouterConfig refusing =
                 new RouterConfig(
                         "VI_1",
                         51,
                         false,
-                        Election.DEFAULT,
+                        ElectionOptions.DEFAULT,
                         WireOptions.of(VrrpVersion.V3, false),
-                        Announcing.DEFAULT,
+                        GarpOptions.DEFAULT,
                         List.of(VIP),
                         List.of(),
                         false,
@@ -314,7 +314,7 @@ class Rfc9568Test {
         var resignation = advert(VrrpVersion.V2, 0, AdvertInterval.ofSeconds(10));
 
         List<Effect> effects =
-                router.on(new Event.AdvertReceived(resignation, LESSER, SECOND), SECOND);
+                router.on(new Event.AdvertReceived(resignation, LOWER_ADDRESS, SECOND), SECOND);
 
         assertThat(effects).containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + SKEW));
     }

@@ -1,12 +1,12 @@
 package io.aplomb.vip.vrrp.router;
 
-import static io.aplomb.vip.vrrp.router.Routers.GREATER;
-import static io.aplomb.vip.vrrp.router.Routers.LESSER;
-import static io.aplomb.vip.vrrp.router.Routers.OWN;
-import static io.aplomb.vip.vrrp.router.Routers.SECOND;
-import static io.aplomb.vip.vrrp.router.Routers.VIP;
-import static io.aplomb.vip.vrrp.router.Routers.heard;
-import static io.aplomb.vip.vrrp.router.Routers.owner;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.HIGHER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.LOWER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.OWN;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.SECOND;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.VIP;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.received;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class SyncGroupTest {
     private static final long DOWN = 3 * SECOND + 156 * SECOND / 256;
 
-    private final VirtualRouter inside = router("inside", Election.DEFAULT, List.of());
-    private final VirtualRouter outside = router("outside", Election.DEFAULT, List.of());
+    private final VirtualRouter inside = router("inside", ElectionOptions.DEFAULT, List.of());
+    private final VirtualRouter outside = router("outside", ElectionOptions.DEFAULT, List.of());
     private final SyncGroup group = new SyncGroup(List.of(inside, outside));
 
     @Test
@@ -38,10 +38,10 @@ class SyncGroupTest {
     }
 
     @Test
-    void member_thatHearsAMasterAgain_waitsNoLonger() {
+    void member_receivingAdvertAgain_isNoLongerEligible() {
         start();
         group.on("inside", expired(), DOWN);
-        group.on("inside", heard(100, LESSER, DOWN), DOWN);
+        group.on("inside", received(100, LOWER_ADDRESS, DOWN), DOWN);
 
         group.on("outside", expired(), DOWN);
 
@@ -49,10 +49,10 @@ class SyncGroupTest {
     }
 
     @Test
-    void member_thatYields_takesTheOthersSilently() {
+    void member_thatYields_demotesOthersWithoutResigning() {
         becomeMasters();
 
-        List<GroupEffect> effects = group.on("inside", heard(150, GREATER, 5 * SECOND), 5 * SECOND);
+        List<GroupEffect> effects = group.on("inside", received(150, HIGHER_ADDRESS, 5 * SECOND), 5 * SECOND);
 
         assertStates(State.BACKUP);
         assertThat(of("outside", effects))
@@ -67,7 +67,7 @@ class SyncGroupTest {
         List<GroupEffect> effects = group.on("inside", new Event.LinkChanged(false), 5 * SECOND);
 
         assertStates(State.FAULT);
-        assertThat(Routers.sent(of("outside", effects))).containsExactly(0);
+        assertThat(RouterFixtures.sent(of("outside", effects))).containsExactly(0);
         assertThat(outside.status().faults()).containsExactly("sync group");
         assertThat(effects).contains(new GroupEffect.Notify(State.MASTER, State.FAULT));
     }
@@ -86,7 +86,7 @@ class SyncGroupTest {
     }
 
     @Test
-    void start_withOneInFault_leavesNoneListening() {
+    void start_withOneInFault_putsAllInFault() {
         group.on("inside", new Event.SourceChanged(OWN), 0);
 
         List<GroupEffect> effects = group.onAll(new Event.Startup(), 0);
@@ -103,8 +103,8 @@ class SyncGroupTest {
 
     @Test
     void start_withOneWaiting_letsAllWait() {
-        VirtualRouter plain = router("a", Election.DEFAULT, List.of());
-        VirtualRouter watching = router("b", Election.DEFAULT, List.of(TrackedItem.script("s", 0)));
+        VirtualRouter plain = router("a", ElectionOptions.DEFAULT, List.of());
+        VirtualRouter watching = router("b", ElectionOptions.DEFAULT, List.of(TrackedItem.script("s", 0)));
         SyncGroup waiting = new SyncGroup(List.of(plain, watching));
         waiting.onAll(new Event.SourceChanged(OWN), 0);
 
@@ -129,10 +129,10 @@ class SyncGroupTest {
     }
 
     @Test
-    void lowerMaster_ofOneMember_isRepairedForAll() {
+    void lowerPriorityAdvert_onOneMember_announcesAllAddresses() {
         becomeMasters();
 
-        List<GroupEffect> effects = group.on("inside", heard(50, LESSER, 9 * SECOND), 9 * SECOND);
+        List<GroupEffect> effects = group.on("inside", received(50, LOWER_ADDRESS, 9 * SECOND), 9 * SECOND);
 
         assertThat(of("inside", effects)).contains(new Effect.Announce(List.of(VIP), 5));
         assertThat(of("outside", effects))
@@ -142,13 +142,13 @@ class SyncGroupTest {
     }
 
     @Test
-    void stop_resignsAllAndTellsOnce() {
+    void stop_resignsAllAndNotifiesOnce() {
         becomeMasters();
 
         List<GroupEffect> effects = group.onAll(new Event.Shutdown(), 9 * SECOND);
 
-        assertThat(Routers.sent(of("inside", effects))).containsExactly(0);
-        assertThat(Routers.sent(of("outside", effects))).containsExactly(0);
+        assertThat(RouterFixtures.sent(of("inside", effects))).containsExactly(0);
+        assertThat(RouterFixtures.sent(of("outside", effects))).containsExactly(0);
         assertThat(effects).containsOnlyOnce(new GroupEffect.NotifyStop(State.MASTER));
         assertThat(group.state()).isEqualTo(State.INITIALIZE);
     }
@@ -162,10 +162,10 @@ class SyncGroupTest {
     }
 
     @Test
-    void memberOfAReload_joinsMastersAtOnce() {
+    void addedMember_joinsMastersImmediately() {
         becomeMasters();
         group.dissolve(DOWN);
-        VirtualRouter added = router("added", Election.DEFAULT, List.of());
+        VirtualRouter added = router("added", ElectionOptions.DEFAULT, List.of());
         added.on(new Event.SourceChanged(OWN), DOWN);
         SyncGroup grown = new SyncGroup(List.of(inside, outside, added), State.MASTER);
 
@@ -178,10 +178,10 @@ class SyncGroupTest {
     }
 
     @Test
-    void memberOfAReload_inFault_takesTheOthersAlong() {
+    void addedMember_inFault_faultsGroup() {
         becomeMasters();
         group.dissolve(DOWN);
-        VirtualRouter added = router("added", Election.DEFAULT, List.of());
+        VirtualRouter added = router("added", ElectionOptions.DEFAULT, List.of());
 
         new SyncGroup(List.of(inside, outside, added), State.MASTER).start(DOWN);
 
@@ -190,7 +190,7 @@ class SyncGroupTest {
 
     /** The new member comes first in the group, the position from which the group's state is normally read. */
     @Test
-    void memberOfAReload_thatWaits_takesNothingFromTheMasters() {
+    void addedMember_waiting_leavesMastersUnchanged() {
         VirtualRouter added = watching();
         SyncGroup grown = new SyncGroup(List.of(added, inside, outside), State.MASTER);
 
@@ -213,7 +213,7 @@ class SyncGroupTest {
     }
 
     @Test
-    void memberThatStillWaits_atTheNextReload_takesNothingEither() {
+    void addedMember_stillWaitingAtNextReload_leavesMastersUnchanged() {
         VirtualRouter added = watching();
         SyncGroup grown = new SyncGroup(List.of(added, inside, outside), State.MASTER);
         grown.start(DOWN);
@@ -230,7 +230,7 @@ class SyncGroupTest {
     }
 
     @Test
-    void memberOfAReload_whoseScriptFails_takesTheOthersAlong() {
+    void addedMember_whoseScriptFails_faultsGroup() {
         VirtualRouter added = watching();
         SyncGroup grown = new SyncGroup(List.of(added, inside, outside), State.MASTER);
         grown.start(DOWN);
@@ -244,12 +244,12 @@ class SyncGroupTest {
     }
 
     @Test
-    void memberOfAReload_thatWaited_followsOthersThatYieldedMeanwhile() {
+    void addedMember_afterGroupYielded_becomesBackup() {
         VirtualRouter added = watching();
         SyncGroup grown = new SyncGroup(List.of(added, inside, outside), State.MASTER);
         grown.start(DOWN);
 
-        grown.on("inside", heard(150, GREATER, DOWN), DOWN + SECOND / 2);
+        grown.on("inside", received(150, HIGHER_ADDRESS, DOWN), DOWN + SECOND / 2);
         assertStatesOfMembers(State.BACKUP);
         assertThat(grown.state()).isEqualTo(State.BACKUP);
         grown.onAll(new Event.TrackedChanged("s", TrackStatus.UP), DOWN + SECOND);
@@ -263,13 +263,13 @@ class SyncGroupTest {
         becomeMasters();
         group.dissolve(DOWN);
         VirtualRouter added =
-                router("added", Election.DEFAULT, List.of(TrackedItem.script("s", 0)));
+                router("added", ElectionOptions.DEFAULT, List.of(TrackedItem.script("s", 0)));
         added.on(new Event.SourceChanged(OWN), DOWN);
         return added;
     }
 
     @Test
-    void memberThatIsOnFaultOfAnother_runsAgainAlone() {
+    void memberFaultedByGroup_afterDissolve_recovers() {
         start();
         group.on("outside", new Event.SourceChanged(null), SECOND);
         group.dissolve(SECOND);
@@ -327,7 +327,7 @@ class SyncGroupTest {
                 .toList();
     }
 
-    private static VirtualRouter router(String name, Election election, List<TrackedItem> tracked) {
+    private static VirtualRouter router(String name, ElectionOptions election, List<TrackedItem> tracked) {
         return new VirtualRouter(
                 RouterConfig.of(name, 51, VrrpVersion.V3, List.of(VIP))
                         .with(election)

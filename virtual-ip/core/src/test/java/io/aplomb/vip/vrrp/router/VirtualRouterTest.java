@@ -1,18 +1,18 @@
 package io.aplomb.vip.vrrp.router;
 
-import static io.aplomb.vip.vrrp.router.Routers.GREATER;
-import static io.aplomb.vip.vrrp.router.Routers.LESSER;
-import static io.aplomb.vip.vrrp.router.Routers.MS;
-import static io.aplomb.vip.vrrp.router.Routers.OWN;
-import static io.aplomb.vip.vrrp.router.Routers.SECOND;
-import static io.aplomb.vip.vrrp.router.Routers.VIP;
-import static io.aplomb.vip.vrrp.router.Routers.config;
-import static io.aplomb.vip.vrrp.router.Routers.heard;
-import static io.aplomb.vip.vrrp.router.Routers.master;
-import static io.aplomb.vip.vrrp.router.Routers.only;
-import static io.aplomb.vip.vrrp.router.Routers.owner;
-import static io.aplomb.vip.vrrp.router.Routers.sent;
-import static io.aplomb.vip.vrrp.router.Routers.started;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.HIGHER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.LOWER_ADDRESS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.MS;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.OWN;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.SECOND;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.VIP;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.config;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.received;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.master;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.only;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.owner;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.sent;
+import static io.aplomb.vip.vrrp.router.RouterFixtures.started;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -31,7 +31,7 @@ class VirtualRouterTest {
     private static final RouterConfig CONFIG = config(VrrpVersion.V3, 100);
     private static final long SKEW = 156 * SECOND / 256;
     private static final long DOWN = 3 * SECOND + SKEW;
-    private static final VirtualAddress OTHER = VirtualAddress.of(Routers.address("192.168.1.101"));
+    private static final VirtualAddress OTHER = VirtualAddress.of(RouterFixtures.address("192.168.1.101"));
 
     @Test
     void linkDown_ofAMaster_resignsAndRemovesAddresses() {
@@ -50,7 +50,7 @@ class VirtualRouterTest {
     }
 
     @Test
-    void linkUp_listensAgainAndJoinsAgain() {
+    void linkUp_becomesBackupAndRejoinsGroup() {
         VirtualRouter router = master(CONFIG);
         router.on(new Event.LinkChanged(false), 5 * SECOND);
 
@@ -84,7 +84,7 @@ class VirtualRouterTest {
     }
 
     @Test
-    void sourceLost_ofAMaster_removesAddressesWithoutAWord() {
+    void sourceLost_ofAMaster_removesAddressesWithoutAdvert() {
         VirtualRouter router = master(CONFIG);
 
         List<Effect> effects = router.on(new Event.SourceChanged(null), 5 * SECOND);
@@ -94,12 +94,12 @@ class VirtualRouterTest {
     }
 
     @Test
-    void fault_hearsNothing() {
+    void fault_ignoresAdverts() {
         VirtualRouter router = master(CONFIG);
         router.on(new Event.LinkChanged(false), 5 * SECOND);
 
-        assertThat(router.on(heard(0, LESSER, 6 * SECOND), 6 * SECOND)).isEmpty();
-        assertThat(router.on(heard(200, LESSER, 6 * SECOND), 6 * SECOND)).isEmpty();
+        assertThat(router.on(received(0, LOWER_ADDRESS, 6 * SECOND), 6 * SECOND)).isEmpty();
+        assertThat(router.on(received(200, LOWER_ADDRESS, 6 * SECOND), 6 * SECOND)).isEmpty();
     }
 
     @Test
@@ -168,30 +168,30 @@ class VirtualRouterTest {
 
     @Test
     void preemptDelay_startsWhenALowerMasterIsHeard() {
-        VirtualRouter router = started(CONFIG.with(Election.DEFAULT.withPreempt(true, 2 * SECOND)));
+        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
 
-        assertThat(router.on(heard(50, LESSER, SECOND), SECOND))
+        assertThat(router.on(received(50, LOWER_ADDRESS, SECOND), SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + DOWN));
-        assertThat(router.on(heard(50, LESSER, 2 * SECOND), 2 * SECOND))
+        assertThat(router.on(received(50, LOWER_ADDRESS, 2 * SECOND), 2 * SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, 2 * SECOND + DOWN));
-        assertThat(router.on(heard(50, LESSER, 3 * SECOND), 3 * SECOND)).isEmpty();
+        assertThat(router.on(received(50, LOWER_ADDRESS, 3 * SECOND), 3 * SECOND)).isEmpty();
     }
 
     @Test
     void preemptDelay_endsWhenABetterMasterIsHeard() {
-        VirtualRouter router = started(CONFIG.with(Election.DEFAULT.withPreempt(true, 2 * SECOND)));
-        router.on(heard(50, LESSER, SECOND), SECOND);
-        router.on(heard(150, GREATER, 2 * SECOND), 2 * SECOND);
+        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 2 * SECOND)));
+        router.on(received(50, LOWER_ADDRESS, SECOND), SECOND);
+        router.on(received(150, HIGHER_ADDRESS, 2 * SECOND), 2 * SECOND);
 
-        assertThat(router.on(heard(50, LESSER, 4 * SECOND), 4 * SECOND))
+        assertThat(router.on(received(50, LOWER_ADDRESS, 4 * SECOND), 4 * SECOND))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, 4 * SECOND + DOWN));
     }
 
     @Test
     void preemptDelay_doesNotDelayADeadMastersSuccessor() {
         VirtualRouter router =
-                started(CONFIG.with(Election.DEFAULT.withPreempt(true, 1000 * SECOND)));
-        router.on(heard(50, LESSER, SECOND), SECOND);
+                started(CONFIG.with(ElectionOptions.DEFAULT.withPreempt(true, 1000 * SECOND)));
+        router.on(received(50, LOWER_ADDRESS, SECOND), SECOND);
 
         router.on(new Event.TimerExpired(Timer.MASTER_DOWN), SECOND + DOWN);
 
@@ -200,19 +200,19 @@ class VirtualRouterTest {
 
     @Test
     void nopreempt_withStateMaster_isNotHonoured_asKeepalived() {
-        Election election = new Election(100, true, false, 5 * SECOND, 3, false, false);
+        ElectionOptions election = new ElectionOptions(100, true, false, 5 * SECOND, 3, false, false);
 
-        assertThat(election.honoured())
-                .isEqualTo(new Election(100, true, true, 0, 3, false, false));
-        assertThat(new Election(255, false, false, 0, 3, false, false).honoured().preempt())
+        assertThat(election.effective())
+                .isEqualTo(new ElectionOptions(100, true, true, 0, 3, false, false));
+        assertThat(new ElectionOptions(255, false, false, 0, 3, false, false).effective().preempt())
                 .isTrue();
-        assertThat(Election.DEFAULT.withPreempt(false, SECOND).honoured())
-                .isEqualTo(Election.DEFAULT.withPreempt(false, 0));
+        assertThat(ElectionOptions.DEFAULT.withPreempt(false, SECOND).effective())
+                .isEqualTo(ElectionOptions.DEFAULT.withPreempt(false, 0));
     }
 
     @Test
     void owner_withStateBackup_waits_asKeepalived() {
-        VirtualRouter router = started(CONFIG.with(Election.DEFAULT.withPriority(255)));
+        VirtualRouter router = started(CONFIG.with(ElectionOptions.DEFAULT.withPriority(255)));
 
         assertThat(router.state()).isEqualTo(State.BACKUP);
     }
@@ -221,20 +221,20 @@ class VirtualRouterTest {
     void owners_two_theLowerAddressYields() {
         VirtualRouter router = started(CONFIG.with(owner()));
 
-        List<Effect> kept = router.on(heard(255, LESSER, SECOND), SECOND);
+        List<Effect> kept = router.on(received(255, LOWER_ADDRESS, SECOND), SECOND);
         assertThat(router.state()).isEqualTo(State.MASTER);
-        List<Effect> lost = router.on(heard(255, GREATER, SECOND), SECOND);
+        List<Effect> lost = router.on(received(255, HIGHER_ADDRESS, SECOND), SECOND);
         assertThat(router.state()).isEqualTo(State.BACKUP);
 
-        assertThat(kept).contains(new Effect.Report(Incident.OWNER_CONFLICT, LESSER, 255));
-        assertThat(lost).contains(new Effect.Report(Incident.OWNER_CONFLICT, GREATER, 255));
+        assertThat(kept).contains(new Effect.Report(Incident.OWNER_CONFLICT, LOWER_ADDRESS, 255));
+        assertThat(lost).contains(new Effect.Report(Incident.OWNER_CONFLICT, HIGHER_ADDRESS, 255));
     }
 
     @Test
-    void lowerMaster_isRepairedNowAndAgain() {
+    void lowerMaster_triggersTwoAnnouncementBursts() {
         VirtualRouter router = master(CONFIG);
 
-        List<Effect> effects = router.on(heard(99, LESSER, 9 * SECOND), 9 * SECOND);
+        List<Effect> effects = router.on(received(99, LOWER_ADDRESS, 9 * SECOND), 9 * SECOND);
         List<Effect> again =
                 router.on(new Event.TimerExpired(Timer.ANNOUNCE_AFTER_LOWER), 14 * SECOND);
 
@@ -242,27 +242,27 @@ class VirtualRouterTest {
                 .contains(
                         new Effect.Announce(List.of(VIP), 5),
                         new Effect.SetTimer(Timer.ANNOUNCE_AFTER_LOWER, 14 * SECOND),
-                        new Effect.NotifyLowerMaster(LESSER, 99));
+                        new Effect.NotifyLowerMaster(LOWER_ADDRESS, 99));
         assertThat(again).containsExactly(new Effect.Announce(List.of(VIP), 5));
     }
 
     @Test
     void lowerPrioNoAdvert_andNoRepeat_isSilent() {
-        Election silent = new Election(100, false, true, 0, 3, true, false);
+        ElectionOptions silent = new ElectionOptions(100, false, true, 0, 3, true, false);
         VirtualRouter router =
-                master(CONFIG.with(silent).with(new Announcing(5, 0, 0, SECOND, 0, 1)));
+                master(CONFIG.with(silent).with(new GarpOptions(5, 0, 0, SECOND, 0, 1)));
 
-        List<Effect> effects = router.on(heard(99, LESSER, DOWN), DOWN);
+        List<Effect> effects = router.on(received(99, LOWER_ADDRESS, DOWN), DOWN);
 
-        assertThat(effects).containsExactly(new Effect.NotifyLowerMaster(LESSER, 99));
+        assertThat(effects).containsExactly(new Effect.NotifyLowerMaster(LOWER_ADDRESS, 99));
     }
 
     @Test
-    void higherPrioSendAdvert_speaksBeforeItYields() {
-        Election speaking = new Election(100, false, true, 0, 3, false, true);
-        VirtualRouter router = master(CONFIG.with(speaking));
+    void higherPrioSendAdvert_sendsAdvertBeforeYielding() {
+        ElectionOptions advertising = new ElectionOptions(100, false, true, 0, 3, false, true);
+        VirtualRouter router = master(CONFIG.with(advertising));
 
-        List<Effect> effects = router.on(heard(101, LESSER, DOWN), DOWN);
+        List<Effect> effects = router.on(received(101, LOWER_ADDRESS, DOWN), DOWN);
 
         assertThat(effects)
                 .containsSubsequence(
@@ -271,23 +271,23 @@ class VirtualRouterTest {
     }
 
     @Test
-    void splitBrain_isReportedOnceForEachTimeItBegins() {
+    void splitBrain_isReportedOncePerEpisode() {
         VirtualRouter router = master(CONFIG);
-        long begin = DOWN + 2 * SECOND;
+        long start = DOWN + 2 * SECOND;
 
         assertThat(splitBrains(router, DOWN + SECOND)).isZero();
-        assertThat(splitBrains(router, begin)).isOne();
-        assertThat(splitBrains(router, begin + SECOND)).isZero();
-        assertThat(splitBrains(router, begin + 2 * SECOND)).isZero();
-        assertThat(splitBrains(router, begin + 10 * SECOND)).isOne();
+        assertThat(splitBrains(router, start)).isOne();
+        assertThat(splitBrains(router, start + SECOND)).isZero();
+        assertThat(splitBrains(router, start + 2 * SECOND)).isZero();
+        assertThat(splitBrains(router, start + 10 * SECOND)).isOne();
         assertThat(router.status().counts())
-                .containsEntry(Count.SPLIT_BRAINS, 2L)
-                .containsEntry(Count.LOWER_MASTER_HEARD, 5L);
+                .containsEntry(RouterCounter.SPLIT_BRAINS, 2L)
+                .containsEntry(RouterCounter.LOWER_MASTER_HEARD, 5L);
     }
 
     @Test
-    void refresh_remindsTheNeighboursForever() {
-        VirtualRouter router = master(CONFIG.with(new Announcing(1, 0, 1, 0, 60 * SECOND, 2)));
+    void refresh_repeatsAnnouncementsIndefinitely() {
+        VirtualRouter router = master(CONFIG.with(new GarpOptions(1, 0, 1, 0, 60 * SECOND, 2)));
         long dueNs = DOWN + 60 * SECOND;
 
         assertThat(router.on(new Event.TimerExpired(Timer.ANNOUNCE_REFRESH), dueNs))
@@ -297,7 +297,7 @@ class VirtualRouterTest {
     }
 
     @Test
-    void lateAdvert_isReportedAndStartsANewRow() {
+    void lateAdvert_isReportedAndRestartsSchedule() {
         VirtualRouter router = master(CONFIG);
         long nowNs = DOWN + 60 * SECOND;
 
@@ -312,7 +312,7 @@ class VirtualRouterTest {
     void advertReceivedEarlier_countsFromThen() {
         VirtualRouter router = started(CONFIG);
 
-        assertThat(router.on(heard(100, LESSER, SECOND), SECOND + 300 * MS))
+        assertThat(router.on(received(100, LOWER_ADDRESS, SECOND), SECOND + 300 * MS))
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, SECOND + DOWN));
     }
 
@@ -346,7 +346,7 @@ class VirtualRouterTest {
                         wire.authentication(),
                         wire.sendChecksum(),
                         wire.acceptChecksums(),
-                        new Delivery.Unicast(List.of(Delivery.Peer.of(LESSER)), false),
+                        new Delivery.Unicast(List.of(Delivery.Peer.of(LOWER_ADDRESS)), false),
                         wire.addressCheck(),
                         wire.strict());
         VirtualRouter router = new VirtualRouter(CONFIG.with(unicast));
@@ -381,7 +381,7 @@ class VirtualRouterTest {
                         false,
                         CONFIG.election(),
                         CONFIG.wire(),
-                        CONFIG.announcing(),
+                        CONFIG.garp(),
                         CONFIG.addresses(),
                         List.of(),
                         false,
@@ -404,7 +404,7 @@ class VirtualRouterTest {
     @Test
     void reload_ofABackup_keepsTheIntervalOfItsMaster() {
         VirtualRouter router = started(CONFIG);
-        router.on(heard(200, GREATER, SECOND), SECOND);
+        router.on(received(200, HIGHER_ADDRESS, SECOND), SECOND);
         WireOptions quick = CONFIG.wire().withInterval(new AdvertInterval(10));
 
         assertThat(router.on(new Event.Reload(CONFIG.with(quick)), 2 * SECOND)).isEmpty();
@@ -441,16 +441,16 @@ class VirtualRouterTest {
     }
 
     @Test
-    void lastWordsOfAWorseMaster_doNotShortenTheWaitForABetterOne() {
+    void lateAdvertOfFormerMaster_doesNotShortenDownTimer() {
         VirtualRouter router = started(CONFIG);
-        Advert slow = Routers.advert(VrrpVersion.V3, 200, new AdvertInterval(500));
-        Advert quick = Routers.advert(VrrpVersion.V3, 150, new AdvertInterval(10));
-        router.on(new Event.AdvertReceived(slow, LESSER, SECOND), SECOND);
+        Advert slow = RouterFixtures.advert(VrrpVersion.V3, 200, new AdvertInterval(500));
+        Advert quick = RouterFixtures.advert(VrrpVersion.V3, 150, new AdvertInterval(10));
+        router.on(new Event.AdvertReceived(slow, LOWER_ADDRESS, SECOND), SECOND);
 
-        assertThat(router.on(new Event.AdvertReceived(quick, GREATER, SECOND + MS), SECOND + MS))
+        assertThat(router.on(new Event.AdvertReceived(quick, HIGHER_ADDRESS, SECOND + MS), SECOND + MS))
                 .isEmpty();
         assertThat(router.nextTimerNs()).isEqualTo(SECOND + 5 * DOWN);
-        assertThat(router.on(new Event.AdvertReceived(quick, LESSER, 2 * SECOND), 2 * SECOND))
+        assertThat(router.on(new Event.AdvertReceived(quick, LOWER_ADDRESS, 2 * SECOND), 2 * SECOND))
                 .as("the Master itself may have become quicker")
                 .containsExactly(new Effect.SetTimer(Timer.MASTER_DOWN, 2 * SECOND + DOWN / 10));
     }
@@ -458,8 +458,8 @@ class VirtualRouterTest {
     @Test
     void status_namesTheMaster() {
         VirtualRouter router = started(CONFIG);
-        router.on(heard(150, GREATER, SECOND), SECOND);
-        assertThat(router.status().master()).isEqualTo(GREATER);
+        router.on(received(150, HIGHER_ADDRESS, SECOND), SECOND);
+        assertThat(router.status().master()).isEqualTo(HIGHER_ADDRESS);
         assertThat(router.status().masterPriority()).isEqualTo(150);
         assertThat(router.status().masterDownNs()).isEqualTo(DOWN);
 
@@ -478,6 +478,6 @@ class VirtualRouterTest {
     }
 
     private static int splitBrains(VirtualRouter router, long nowNs) {
-        return only(router.on(heard(99, LESSER, nowNs), nowNs), Effect.Report.class).size();
+        return only(router.on(received(99, LOWER_ADDRESS, nowNs), nowNs), Effect.Report.class).size();
     }
 }

@@ -12,12 +12,12 @@ class ElectionSimulationTest {
             Long.parseLong(Objects.requireNonNullElse(System.getenv("APLOMB_VRRP_SEEDS"), "1000"));
 
     @Test
-    void routers_afterAnyStorm_agreeOnTheBestAndSurviveIt() {
+    void routers_afterRandomFaults_electBestAndFailOver() {
         simulate(false);
     }
 
     @Test
-    void groups_afterAnyStorm_moveAsOne() {
+    void groups_afterRandomFaults_failOverTogether() {
         simulate(true);
     }
 

@@ -3,8 +3,8 @@ package io.aplomb.vip.vrrp.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.vip.vrrp.router.Announcing;
-import io.aplomb.vip.vrrp.router.Election;
+import io.aplomb.vip.vrrp.router.GarpOptions;
+import io.aplomb.vip.vrrp.router.ElectionOptions;
 import io.aplomb.vip.vrrp.router.Intervals;
 import io.aplomb.vip.vrrp.router.RouterConfig;
 import io.aplomb.vip.vrrp.router.VirtualAddress;
@@ -57,24 +57,24 @@ final class Schedule {
     }
 
     void run() {
-        storm();
-        calm();
-        settle();
-        expectOneMasterAndRest();
-        dieAndTakeOver();
-        settle();
-        expectOneMasterAndRest();
+        injectFaults();
+        endFaults();
+        converge();
+        expectOneStableMaster();
+        crashAndTakeOver();
+        converge();
+        expectOneStableMaster();
         stopAndTakeOver();
-        settle();
-        expectOneMasterAndRest();
+        converge();
+        expectOneStableMaster();
         machines.forEach(SimulatedMachine::start);
-        settle();
-        expectOneMasterAndRest();
+        converge();
+        expectOneStableMaster();
         handOver();
         machines.forEach(SimulatedMachine::stop);
     }
 
-    private void storm() {
+    private void injectFaults() {
         for (SimulatedMachine machine : machines) {
             network.at(random.nextLong(2 * longestNs), machine::start);
             network.at(random.nextLong(2 * longestNs), () -> machine.track(SCRIPT, true));
@@ -89,8 +89,8 @@ final class Schedule {
         switch (random.nextInt(10)) {
             case 0 -> network.partition(random.nextInt(segments));
             case 1 -> network.heal();
-            case 2 -> network.weather(random.nextInt(60), 20, random.nextLong(2 * longestNs));
-            case 3 -> machine.die();
+            case 2 -> network.setImpairment(random.nextInt(60), 20, random.nextLong(2 * longestNs));
+            case 3 -> machine.crash();
             case 4 -> machine.stop();
             case 5, 6 -> machine.start();
             case 7 -> machine.link(random.nextInt(segments), random.nextInt(3) != 0);
@@ -99,10 +99,10 @@ final class Schedule {
         }
     }
 
-    private void calm() {
+    private void endFaults() {
         network.heal();
-        network.weather(0, 10, delayNs());
-        if (able().isEmpty()) {
+        network.setImpairment(0, 10, delayNs());
+        if (eligible().isEmpty()) {
             repair();
         }
     }
@@ -117,24 +117,24 @@ final class Schedule {
     }
 
     /** Runs until the election has converged: packets in flight arrive, a lower-priority Master times out or its preempt delay elapses, and the best router's timer expires. */
-    private void settle() {
+    private void converge() {
         long slowestNs =
-                Intervals.masterDownNs(version, Election.DEFAULT.priority(), longestNs, 3)
+                Intervals.masterDownNs(version, ElectionOptions.DEFAULT.priority(), longestNs, 3)
                         + Intervals.skewNs(version, 1, longestNs);
         network.runFor(2 * longestNs + 3 * slowestNs + preemptDelayNs);
     }
 
-    private void expectOneMasterAndRest() {
+    private void expectOneStableMaster() {
         SimulatedMachine master = master();
         if (preempt) {
             assertThat(priority(master))
                     .as("priority of the Master with preemption")
-                    .isEqualTo(able().stream().mapToInt(Schedule::priority).max().orElseThrow());
+                    .isEqualTo(eligible().stream().mapToInt(Schedule::priority).max().orElseThrow());
         }
-        expectRest(master);
+        expectStable(master);
     }
 
-    private void expectRest(SimulatedMachine master) {
+    private void expectStable(SimulatedMachine master) {
         machines.forEach(machine -> machine.changes.clear());
         network.runFor(10 * longestNs);
         assertThat(machines)
@@ -143,16 +143,16 @@ final class Schedule {
         assertThat(master()).isSameAs(master);
     }
 
-    private void dieAndTakeOver() {
+    private void crashAndTakeOver() {
         SimulatedMachine master = master();
         network.runFor(random.nextLong(longestNs));
         long downNs =
-                able().stream()
+                eligible().stream()
                         .filter(each -> each != master)
                         .mapToLong(each -> each.router().status().masterDownNs())
                         .min()
                         .orElse(0);
-        master.die();
+        master.crash();
         expectSuccessor(downNs, "after a crash");
     }
 
@@ -161,7 +161,7 @@ final class Schedule {
         network.runFor(random.nextLong(longestNs));
         long intervalNs = master.router().config().wire().interval().ns();
         long skewNs =
-                able().stream()
+                eligible().stream()
                         .filter(each -> each != master)
                         .mapToLong(each -> Intervals.skewNs(version, priority(each), intervalNs))
                         .min()
@@ -173,17 +173,17 @@ final class Schedule {
     /** Checks that after a handover another machine takes and keeps the addresses, whatever its priority. */
     private void handOver() {
         SimulatedMachine former = master();
-        boolean alone = able().size() == 1;
+        boolean alone = eligible().size() == 1;
         former.handOver();
-        settle();
+        converge();
         SimulatedMachine successor = master();
         assertThat(successor == former).as("the former Master has them").isEqualTo(alone);
-        expectRest(successor);
+        expectStable(successor);
     }
 
     /** Checks that a Master exists within the given time, plus network delay and jitter. */
     private void expectSuccessor(long withinNs, String when) {
-        if (able().isEmpty()) {
+        if (eligible().isEmpty()) {
             repair();
             return;
         }
@@ -200,8 +200,8 @@ final class Schedule {
         return masters.getFirst();
     }
 
-    private List<SimulatedMachine> able() {
-        return machines.stream().filter(SimulatedMachine::isAble).toList();
+    private List<SimulatedMachine> eligible() {
+        return machines.stream().filter(SimulatedMachine::isEligible).toList();
     }
 
     private static int priority(SimulatedMachine machine) {
@@ -222,8 +222,8 @@ final class Schedule {
 
     private List<RouterConfig> configs(AdvertInterval interval) {
         int priority = random.nextInt(5) == 0 ? 100 : 1 + random.nextInt(254);
-        Election election =
-                new Election(
+        ElectionOptions election =
+                new ElectionOptions(
                         priority,
                         false,
                         preempt,
@@ -231,8 +231,8 @@ final class Schedule {
                         DOWN_ADVERTS,
                         random.nextInt(4) == 0,
                         random.nextInt(4) == 0);
-        Announcing announcing =
-                new Announcing(
+        GarpOptions announcing =
+                new GarpOptions(
                         random.nextInt(3),
                         random.nextLong(3 * interval.ns()),
                         random.nextInt(3),

@@ -17,7 +17,7 @@ import io.aplomb.vip.vrrp.track.TrackedItem;
 import io.aplomb.vip.vrrp.wire.AdvertReader;
 import io.aplomb.vip.vrrp.wire.AdvertWriter;
 import io.aplomb.vip.vrrp.wire.Datagram;
-import io.aplomb.vip.vrrp.wire.Reading;
+import io.aplomb.vip.vrrp.wire.AdvertResult;
 import io.aplomb.vip.vrrp.wire.Vrrp;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,7 +50,7 @@ final class SimulatedMachine {
     private List<VirtualRouter> routers = List.of();
     private @Nullable SyncGroup group;
     private boolean alive;
-    private int life;
+    private int generation;
 
     SimulatedMachine(
             int index, SimulatedNetwork network, List<RouterConfig> configs, long jitterNs) {
@@ -66,7 +66,7 @@ final class SimulatedMachine {
                     held.add(new HashSet<>());
                     timers.add(new EnumMap<>(Timer.class));
                 });
-        network.plug(this);
+        network.attach(this);
     }
 
     boolean isAlive() {
@@ -74,15 +74,15 @@ final class SimulatedMachine {
     }
 
     /** Returns whether the machine is eligible to be Master. */
-    boolean isAble() {
-        boolean able = alive;
+    boolean isEligible() {
+        boolean eligible = alive;
         for (boolean up : linkUp) {
-            able &= up;
+            eligible &= up;
         }
         for (TrackedItem item : configs.getFirst().tracked()) {
-            able &= !item.faults() || TrackStatus.UP.equals(tracked.get(item.name()));
+            eligible &= !item.causesFault() || TrackStatus.UP.equals(tracked.get(item.name()));
         }
-        return able;
+        return eligible;
     }
 
     boolean isMaster() {
@@ -98,20 +98,20 @@ final class SimulatedMachine {
             return;
         }
         alive = true;
-        life++;
+        generation++;
         routers = configs.stream().map(VirtualRouter::new).toList();
         group = routers.size() > 1 ? new SyncGroup(routers) : null;
         for (int segment = 0; segment < configs.size(); segment++) {
-            happen(segment, new Event.SourceChanged(source(segment)));
-            happen(segment, new Event.LinkChanged(linkUp[segment]));
+            dispatch(segment, new Event.SourceChanged(source(segment)));
+            dispatch(segment, new Event.LinkChanged(linkUp[segment]));
         }
-        tracked.forEach((name, status) -> happenToAll(new Event.TrackedChanged(name, status)));
-        happenToAll(new Event.Startup());
+        tracked.forEach((name, status) -> dispatchToAll(new Event.TrackedChanged(name, status)));
+        dispatchToAll(new Event.Startup());
     }
 
     void stop() {
         if (alive) {
-            happenToAll(new Event.Shutdown());
+            dispatchToAll(new Event.Shutdown());
             assertThat(timers).as("timers of a stopped router").allMatch(Map::isEmpty);
             assertThat(joined).as("membership of a stopped router").containsOnly(false);
             alive = false;
@@ -119,9 +119,9 @@ final class SimulatedMachine {
     }
 
     /** Simulates a power failure: all state is lost and no advert is sent. */
-    void die() {
+    void crash() {
         alive = false;
-        life++;
+        generation++;
         held.forEach(Set::clear);
         timers.forEach(Map::clear);
         Arrays.fill(joined, false);
@@ -131,39 +131,39 @@ final class SimulatedMachine {
         linkUp[segment] = up;
         joined[segment] &= up; // The interface may have been recreated without its memberships.
         if (alive) {
-            happen(segment, new Event.LinkChanged(up));
-            happen(segment, new Event.LinkChanged(up));
+            dispatch(segment, new Event.LinkChanged(up));
+            dispatch(segment, new Event.LinkChanged(up));
         }
     }
 
     void track(String item, boolean up) {
         tracked.put(item, TrackStatus.of(up));
         if (alive) {
-            happenToAll(new Event.TrackedChanged(item, TrackStatus.of(up)));
+            dispatchToAll(new Event.TrackedChanged(item, TrackStatus.of(up)));
         }
     }
 
     void priority(int base) {
         if (alive) {
             for (int segment = 0; segment < configs.size(); segment++) {
-                happen(segment, new Event.PriorityChanged(base));
+                dispatch(segment, new Event.PriorityChanged(base));
             }
         }
     }
 
     void handOver() {
-        happenToAll(new Event.HandOver());
+        dispatchToAll(new Event.HandOver());
     }
 
     void receive(int segment, Datagram datagram) {
         if (!alive || !linkUp[segment] || !joined[segment]) {
             return;
         }
-        Reading reading = AdvertReader.read(datagram, configs.get(segment).policy(source(segment)));
-        switch (reading) {
-            case Reading.Refused refused -> throw new AssertionError(refused);
-            case Reading.Accepted accepted ->
-                    happen(
+        AdvertResult result = AdvertReader.read(datagram, configs.get(segment).policy(source(segment)));
+        switch (result) {
+            case AdvertResult.Discarded refused -> throw new AssertionError(refused);
+            case AdvertResult.Accepted accepted ->
+                    dispatch(
                             segment,
                             new Event.AdvertReceived(
                                     accepted.advert(), datagram.source(), network.nowNs()));
@@ -174,15 +174,15 @@ final class SimulatedMachine {
         return IpAddress.v4(0x0A00_0001 + (segment << 16) + index);
     }
 
-    private void happenToAll(Event event) {
+    private void dispatchToAll(Event event) {
         if (group != null) {
             applyAll(group.onAll(event, network.nowNs()));
         } else {
-            happen(0, event);
+            dispatch(0, event);
         }
     }
 
-    private void happen(int segment, Event event) {
+    private void dispatch(int segment, Event event) {
         if (group != null) {
             applyAll(group.on(configs.get(segment).name(), event, network.nowNs()));
         } else {
@@ -210,10 +210,10 @@ final class SimulatedMachine {
         for (int segment = 0; segment < configs.size(); segment++) {
             VirtualRouter router = routers.get(segment);
             List<VirtualAddress> expected =
-                    router.state() == State.MASTER ? router.config().held() : List.of();
-            Set<VirtualAddress> there = held.get(segment);
-            if (there.size() != expected.size() || !there.containsAll(expected)) {
-                throw new AssertionError(there + " held in state " + router.state());
+                    router.state() == State.MASTER ? router.config().allAddresses() : List.of();
+            Set<VirtualAddress> actual = held.get(segment);
+            if (actual.size() != expected.size() || !actual.containsAll(expected)) {
+                throw new AssertionError(actual + " held in state " + router.state());
             }
             if (router.state() != common) {
                 throw new AssertionError("members in " + common + " and " + router.state());
@@ -277,7 +277,7 @@ final class SimulatedMachine {
 
     private void setTimer(int segment, Timer timer, long atNs) {
         timers.get(segment).put(timer, atNs);
-        long bornIn = life;
+        long timerGeneration = generation;
         long lateNs = network.random.nextLong(jitterNs + 1);
         network.at(
                 atNs + lateNs,
@@ -285,13 +285,13 @@ final class SimulatedMachine {
                     // Occasionally deliver a stale expiry, which the router must ignore.
                     Long dueNs = timers.get(segment).get(timer);
                     boolean due = dueNs != null && dueNs <= network.nowNs();
-                    if (bornIn != life || !alive || !due && network.random.nextInt(4) != 0) {
+                    if (timerGeneration != generation || !alive || !due && network.random.nextInt(4) != 0) {
                         return;
                     }
                     if (due) {
                         timers.get(segment).remove(timer);
                     }
-                    happen(segment, new Event.TimerExpired(timer));
+                    dispatch(segment, new Event.TimerExpired(timer));
                 });
     }
 }

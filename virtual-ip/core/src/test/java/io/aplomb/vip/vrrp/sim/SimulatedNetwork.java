@@ -13,7 +13,7 @@ final class SimulatedNetwork {
     /** More events than any schedule needs; stops an advert storm. */
     private static final int MAX_EVENTS = 2_000_000;
 
-    private record Due(long atNs, long number, Runnable what) implements Comparable<Due> {
+    private record Due(long atNs, long number, Runnable action) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
             int byTime = Long.compare(atNs, other.atNs);
@@ -24,21 +24,21 @@ final class SimulatedNetwork {
     final Random random;
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private final List<SimulatedMachine> machines = new ArrayList<>();
-    private final int[][] cells;
+    private final int[][] partitions;
     private final long[][][] lastArrivalNs;
     private long nowNs;
     private long events;
     private long maxDelayNs;
     private int lostPercent;
-    private int doubledPercent;
+    private int duplicatePercent;
 
     SimulatedNetwork(Random random, int segments, int machineCount) {
         this.random = random;
-        cells = new int[segments][machineCount];
+        partitions = new int[segments][machineCount];
         lastArrivalNs = new long[segments][machineCount][machineCount];
     }
 
-    void plug(SimulatedMachine machine) {
+    void attach(SimulatedMachine machine) {
         machines.add(machine);
     }
 
@@ -46,8 +46,8 @@ final class SimulatedNetwork {
         return nowNs;
     }
 
-    void at(long atNs, Runnable what) {
-        queue.add(new Due(Math.max(atNs, nowNs), events++, what));
+    void at(long atNs, Runnable action) {
+        queue.add(new Due(Math.max(atNs, nowNs), events++, action));
         if (events > MAX_EVENTS) {
             throw new AssertionError("a storm of events");
         }
@@ -57,7 +57,7 @@ final class SimulatedNetwork {
         while (!queue.isEmpty() && queue.peek().atNs() <= endNs) {
             Due due = queue.remove();
             nowNs = due.atNs();
-            due.what().run();
+            due.action().run();
         }
         nowNs = endNs;
     }
@@ -66,29 +66,29 @@ final class SimulatedNetwork {
         runUntil(nowNs + ns);
     }
 
-    void weather(int lost, int doubled, long delayNs) {
+    void setImpairment(int lost, int doubled, long delayNs) {
         lostPercent = lost;
-        doubledPercent = doubled;
+        duplicatePercent = doubled;
         maxDelayNs = delayNs;
     }
 
     void partition(int segment) {
-        Arrays.setAll(cells[segment], machine -> random.nextInt(2));
+        Arrays.setAll(partitions[segment], machine -> random.nextInt(2));
     }
 
     void heal() {
-        for (int[] segment : cells) {
+        for (int[] segment : partitions) {
             Arrays.fill(segment, 0);
         }
     }
 
     void send(int from, int segment, Datagram datagram) {
         for (SimulatedMachine machine : machines) {
-            boolean hears =
-                    machine.index != from && cells[segment][machine.index] == cells[segment][from];
-            if (hears && random.nextInt(100) >= lostPercent) {
+            boolean reachable =
+                    machine.index != from && partitions[segment][machine.index] == partitions[segment][from];
+            if (reachable && random.nextInt(100) >= lostPercent) {
                 deliverLater(from, machine, segment, datagram);
-                if (random.nextInt(100) < doubledPercent) {
+                if (random.nextInt(100) < duplicatePercent) {
                     deliverLater(from, machine, segment, datagram);
                 }
             }

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 
 final class ProcessQuorumTest {
 
-    private static final int NO_MOST = Integer.MAX_VALUE;
+    private static final int NO_MAX = Integer.MAX_VALUE;
 
     @Test
     void first_number_countsAtOnce() {
-        ProcessQuorum quorum = new ProcessQuorum(1, NO_MOST, 100, 100);
+        ProcessQuorum quorum = new ProcessQuorum(1, NO_MAX, 100, 100);
         assertThat(quorum.status()).isEqualTo(TrackStatus.UNKNOWN);
         assertThat(quorum.count(0, 5)).isTrue();
         assertThat(quorum.status()).isEqualTo(TrackStatus.DOWN);
@@ -20,7 +20,7 @@ final class ProcessQuorumTest {
 
     @Test
     void change_withoutDelay_countsAtOnce() {
-        ProcessQuorum quorum = new ProcessQuorum(2, NO_MOST, 0, 0);
+        ProcessQuorum quorum = new ProcessQuorum(2, NO_MAX, 0, 0);
         assertThat(quorum.count(1, 0)).isTrue();
         assertThat(quorum.count(2, 1)).isTrue();
         assertThat(quorum.status()).isEqualTo(TrackStatus.UP);
@@ -31,7 +31,7 @@ final class ProcessQuorumTest {
 
     @Test
     void quorumReached_hasToLastForTheForkDelay() {
-        ProcessQuorum quorum = counted(new ProcessQuorum(1, NO_MOST, 100, 7), 0);
+        ProcessQuorum quorum = counted(new ProcessQuorum(1, NO_MAX, 100, 7), 0);
         assertThat(quorum.count(1, 1_000)).isFalse();
         assertThat(quorum.dueNs()).isEqualTo(1_100);
         assertThat(quorum.count(2, 1_050)).as("no new delay").isFalse();
@@ -41,8 +41,8 @@ final class ProcessQuorumTest {
     }
 
     @Test
-    void quorumLost_forLessThanTheTerminateDelay_isPassedOver() {
-        ProcessQuorum quorum = counted(new ProcessQuorum(1, NO_MOST, 0, 100), 1);
+    void quorumLost_forLessThanTheTerminateDelay_isIgnored() {
+        ProcessQuorum quorum = counted(new ProcessQuorum(1, NO_MAX, 0, 100), 1);
         assertThat(quorum.count(0, 1_000)).isFalse();
         assertThat(quorum.count(1, 1_099)).isFalse();
         assertThat(quorum.expire(1_200)).isFalse();
@@ -64,7 +64,7 @@ final class ProcessQuorumTest {
     }
 
     @Test
-    void mostOfZero_isUpWhileNoneRuns() {
+    void maxOfZero_isUpWhileNoneRuns() {
         ProcessQuorum quorum = counted(new ProcessQuorum(0, 0, 0, 0), 0);
         assertThat(quorum.status()).isEqualTo(TrackStatus.UP);
         assertThat(quorum.count(1, 1)).isTrue();

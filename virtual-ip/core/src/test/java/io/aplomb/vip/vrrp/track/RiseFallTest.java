@@ -21,7 +21,7 @@ class RiseFallTest {
     }
 
     @Test
-    void resumed_takesTheWholeRowToChange() {
+    void resumed_requiresFullCountToChange() {
         RiseFall script = RiseFall.resumed(2, 2, TrackStatus.UP);
 
         assertThat(script.report(false)).isFalse();

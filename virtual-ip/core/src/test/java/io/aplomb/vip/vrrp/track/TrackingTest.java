@@ -30,9 +30,9 @@ class TrackingTest {
     void priority_asKeepalivedLogsIt(int weight, boolean reverse, boolean up, int expected) {
         TrackedItem item = new TrackedItem(Kind.SCRIPT, "s", weight, reverse);
 
-        Verdict verdict = judge(100, List.of(item), Map.of("s", TrackStatus.of(up)));
+        TrackingResult result = evaluate(100, List.of(item), Map.of("s", TrackStatus.of(up)));
 
-        assertThat(verdict).isEqualTo(new Verdict(expected, List.of(), List.of()));
+        assertThat(result).isEqualTo(new TrackingResult(expected, List.of(), List.of()));
     }
 
     /** Module 16: the script adds 2 to both 101 and 100. Where it fails, 101 is less than 102. */
@@ -42,9 +42,9 @@ class TrackingTest {
         var up = Map.of("check_haproxy", TrackStatus.UP);
         var down = Map.of("check_haproxy", TrackStatus.DOWN);
 
-        assertThat(judge(101, script, up).priority()).isEqualTo(103);
-        assertThat(judge(100, script, up).priority()).isEqualTo(102);
-        assertThat(judge(101, script, down).priority()).isEqualTo(101);
+        assertThat(evaluate(101, script, up).priority()).isEqualTo(103);
+        assertThat(evaluate(100, script, up).priority()).isEqualTo(102);
+        assertThat(evaluate(101, script, down).priority()).isEqualTo(101);
     }
 
     @Test
@@ -55,8 +55,8 @@ class TrackingTest {
                         TrackedItem.script("b", -30),
                         new TrackedItem(Kind.INTERFACE, "eth1", 5, false));
 
-        Verdict verdict =
-                judge(
+        TrackingResult result =
+                evaluate(
                         100,
                         items,
                         Map.of(
@@ -64,32 +64,32 @@ class TrackingTest {
                                 "b", TrackStatus.DOWN,
                                 "eth1", TrackStatus.UP));
 
-        assertThat(verdict.priority()).isEqualTo(85);
+        assertThat(result.priority()).isEqualTo(85);
     }
 
     @Test
-    void weighted_unknown_addsNothingAndHoldsNothingUp() {
+    void weighted_unknown_addsNothingAndDoesNotDelayStart() {
         List<TrackedItem> items =
                 List.of(TrackedItem.script("up", 10), TrackedItem.script("down", -10));
 
-        assertThat(judge(100, items, Map.of())).isEqualTo(new Verdict(100, List.of(), List.of()));
+        assertThat(evaluate(100, items, Map.of())).isEqualTo(new TrackingResult(100, List.of(), List.of()));
     }
 
     @Test
     void weightZero_isAFaultWhileDown_andAwaitedWhileUnknown() {
         List<TrackedItem> items = List.of(TrackedItem.script("s", 0));
 
-        assertThat(judge(100, items, Map.of("s", TrackStatus.DOWN)).faults()).containsExactly("s");
-        assertThat(judge(100, items, Map.of("s", TrackStatus.UP)).faults()).isEmpty();
-        assertThat(judge(100, items, Map.of()).unknown()).containsExactly("s");
+        assertThat(evaluate(100, items, Map.of("s", TrackStatus.DOWN)).faults()).containsExactly("s");
+        assertThat(evaluate(100, items, Map.of("s", TrackStatus.UP)).faults()).isEmpty();
+        assertThat(evaluate(100, items, Map.of()).unknown()).containsExactly("s");
     }
 
     @Test
     void weightZeroReversed_isAFaultWhileUp() {
         List<TrackedItem> items = List.of(TrackedItem.script("s", 0).reversed());
 
-        assertThat(judge(100, items, Map.of("s", TrackStatus.UP)).faults()).containsExactly("s");
-        assertThat(judge(100, items, Map.of("s", TrackStatus.DOWN)).faults()).isEmpty();
+        assertThat(evaluate(100, items, Map.of("s", TrackStatus.UP)).faults()).containsExactly("s");
+        assertThat(evaluate(100, items, Map.of("s", TrackStatus.DOWN)).faults()).isEmpty();
     }
 
     @Test
@@ -98,14 +98,14 @@ class TrackingTest {
                 List.of(TrackedItem.script("w", -50), TrackedItem.script("zero", 0));
         var down = Map.of("w", TrackStatus.DOWN, "zero", TrackStatus.DOWN);
 
-        assertThat(judge(255, items, down)).isEqualTo(new Verdict(255, List.of("zero"), List.of()));
+        assertThat(evaluate(255, items, down)).isEqualTo(new TrackingResult(255, List.of("zero"), List.of()));
     }
 
     @Test
     void weights_neverReach255() {
         List<TrackedItem> items = List.of(TrackedItem.script("s", 1));
 
-        assertThat(judge(254, items, Map.of("s", TrackStatus.UP)).priority()).isEqualTo(254);
+        assertThat(evaluate(254, items, Map.of("s", TrackStatus.UP)).priority()).isEqualTo(254);
     }
 
     @ParameterizedTest
@@ -127,10 +127,10 @@ class TrackingTest {
             int weight, boolean reverse, int number, int priority, boolean fault) {
         TrackedItem file = new TrackedItem(Kind.FILE, "f", weight, reverse);
 
-        Verdict verdict = judge(100, List.of(file), Map.of("f", new TrackStatus.Value(number)));
+        TrackingResult result = evaluate(100, List.of(file), Map.of("f", new TrackStatus.Value(number)));
 
-        assertThat(verdict.priority()).isEqualTo(priority);
-        assertThat(verdict.faults()).isEqualTo(fault ? List.of("f") : List.of());
+        assertThat(result.priority()).isEqualTo(priority);
+        assertThat(result.faults()).isEqualTo(fault ? List.of("f") : List.of());
     }
 
     @Test
@@ -149,9 +149,9 @@ class TrackingTest {
         assertThatIllegalArgumentException().isThrownBy(() -> TrackedItem.script("s", -255));
     }
 
-    private static Verdict judge(
+    private static TrackingResult evaluate(
             int base, List<TrackedItem> items, Map<String, TrackStatus> statuses) {
-        return Tracking.judge(
+        return Tracking.evaluate(
                 base, items, name -> statuses.getOrDefault(name, TrackStatus.UNKNOWN));
     }
 }

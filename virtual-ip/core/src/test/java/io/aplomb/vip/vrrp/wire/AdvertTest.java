@@ -47,7 +47,7 @@ class AdvertTest {
     }
 
     @Test
-    void addresses_moreThanTheCountCanSay_areRefused() {
+    void addresses_moreThan255_areRefused() {
         List<IpAddress> many = Collections.nCopies(256, IpAddress.v4(1));
 
         assertThatIllegalArgumentException()
@@ -105,7 +105,7 @@ class AdvertTest {
 
     @Test
     void ipv4Packet_thatIsNoWholePacketOfVrrp_isNoDatagram() {
-        byte[] frame = Captured.V3_IPV4.frame;
+        byte[] frame = CapturedAdvert.V3_IPV4.frame;
         byte[] packet = Arrays.copyOfRange(frame, 14, frame.length);
         assertThat(Datagram.ofIpv4Packet(packet, packet.length)).isNotNull();
         assertThat(Datagram.ofIpv4Packet(packet, packet.length - 1)).isNull();
@@ -118,8 +118,8 @@ class AdvertTest {
     }
 
     @Test
-    void datagram_tellsWhoseAdvertItIs() {
-        assertThat(Captured.V3_IPV4.datagram().vrid()).isEqualTo(53);
+    void datagram_exposesVrid() {
+        assertThat(CapturedAdvert.V3_IPV4.datagram().vrid()).isEqualTo(53);
         assertThat(new Datagram(IpAddress.v4(1), IpAddress.v4(2), 255, new byte[1]).vrid())
                 .isZero();
     }

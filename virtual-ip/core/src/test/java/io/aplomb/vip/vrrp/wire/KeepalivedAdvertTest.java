@@ -2,7 +2,7 @@ package io.aplomb.vip.vrrp.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.vip.vrrp.wire.Reading.Accepted;
+import io.aplomb.vip.vrrp.wire.AdvertResult.Accepted;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,36 +13,36 @@ class KeepalivedAdvertTest {
 
     @ParameterizedTest
     @EnumSource
-    void reader_ofWhatKeepalivedSent_findsItsConfiguration(Captured captured) {
-        Reading reading = AdvertReader.read(captured.datagram(), captured.policy());
+    void reader_ofWhatKeepalivedSent_findsItsConfiguration(CapturedAdvert captured) {
+        AdvertResult result = AdvertReader.read(captured.datagram(), captured.policy());
 
-        assertThat(reading).isEqualTo(new Accepted(captured.advert, captured.style, Set.of()));
+        assertThat(result).isEqualTo(new Accepted(captured.advert, captured.style, Set.of()));
     }
 
     @ParameterizedTest
     @EnumSource
-    void writer_ofTheSameConfiguration_makesTheSameOctets(Captured captured) {
+    void writer_ofTheSameConfiguration_makesTheSameBytes(CapturedAdvert captured) {
         Datagram datagram = captured.datagram();
 
-        byte[] octets =
+        byte[] bytes =
                 AdvertWriter.write(
                         captured.advert, datagram.source(), datagram.destination(), captured.style);
 
-        assertThat(octets).isEqualTo(datagram.payload());
+        assertThat(bytes).isEqualTo(datagram.payload());
     }
 
     @Test
     void virtualMac_isTheOneKeepalivedSendsFrom() {
-        Captured captured = Captured.V3_IPV4_VIRTUAL_MAC;
+        CapturedAdvert captured = CapturedAdvert.V3_IPV4_VIRTUAL_MAC;
 
         assertThat(Vrrp.virtualMac(false, captured.advert.vrid())).isEqualTo(captured.sourceMac());
     }
 
     @Test
     void password_ofNineCharacters_isCutToEight() {
-        assertThat(Authentication.isCut(Captured.octets("secret123"))).isTrue();
-        assertThat(Authentication.password(Captured.octets("secret123")))
-                .isEqualTo(Authentication.password(Captured.octets("secret12")));
-        assertThat(Authentication.isCut(Captured.octets("secret12"))).isFalse();
+        assertThat(Authentication.isTruncated(CapturedAdvert.ascii("secret123"))).isTrue();
+        assertThat(Authentication.password(CapturedAdvert.ascii("secret123")))
+                .isEqualTo(Authentication.password(CapturedAdvert.ascii("secret12")));
+        assertThat(Authentication.isTruncated(CapturedAdvert.ascii("secret12"))).isFalse();
     }
 }

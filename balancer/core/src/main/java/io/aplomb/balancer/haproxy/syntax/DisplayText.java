@@ -1,0 +1,36 @@
+package io.aplomb.balancer.haproxy.syntax;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+
+/** Conversion of byte strings for display in diagnostics. */
+final class DisplayText {
+
+    private DisplayText() {}
+
+    /** Decodes a byte string as UTF-8. Returns it unchanged if it is ASCII or not valid UTF-8. */
+    static String display(String octets) {
+        if (isAscii(octets)) {
+            return octets;
+        }
+        try {
+            byte[] bytes = octets.getBytes(StandardCharsets.ISO_8859_1);
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException notUtf8) {
+            return octets;
+        }
+    }
+
+    private static boolean isAscii(String text) {
+        return text.chars().allMatch(c -> c < 0x80);
+    }
+
+    /** Converts a byte index to a zero-based index in the displayed line. */
+    static int displayIndex(String line, String displayed, int byteIndex) {
+        if (displayed.length() == line.length()) {
+            return byteIndex;
+        }
+        return display(line.substring(0, Math.min(byteIndex, line.length()))).length();
+    }
+}

@@ -1,0 +1,150 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.value.SizeValue;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.InvalidLineException;
+import io.aplomb.base.config.ConfigToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Translator of a location's access control: body size limit, {@code allow}, {@code deny} and basic authentication. */
+final class AccessRules {
+
+    private static final long DEFAULT_BODY_BYTES = 1 << 20;
+
+    private final SectionDraft rules;
+    private final LocalResponses responses;
+    private final UserFiles users;
+    private final NginxDiagnostics findings;
+
+    AccessRules(SectionDraft rules, LocalResponses responses, UserFiles users, NginxDiagnostics findings) {
+        this.rules = rules;
+        this.responses = responses;
+        this.users = users;
+        this.findings = findings;
+    }
+
+    /** Writes the body size check, which nginx performs before any rewriting. */
+    void size(Location location, RuleCondition guard) throws InvalidLineException {
+        Level level = location.level();
+        long bytes = level.bytes("client_max_body_size", DEFAULT_BODY_BYTES, findings);
+        if (bytes > 0) {
+            responses.error(
+                    level,
+                    guard.and("req.hdr_val(content-length)", "gt", "" + bytes),
+                    location.at(),
+                    413);
+            // Covers bodies without a declared length.
+            if (bytes <= SizeValue.MAX) {
+                rules.add(guard, location.at(), "http-request", "set-max-body", "" + bytes);
+            }
+        }
+    }
+
+    /** Writes the address and password checks. Both must pass, or either with {@code satisfy any}. */
+    void write(Level level, RuleCondition guard) throws InvalidLineException {
+        ConfigToken realm = level.value("auth_basic").filter(token -> !token.is("off")).orElse(null);
+        ConfigToken file = level.value("auth_basic_user_file").orElse(null);
+        List<Denial> denials = denials(level, guard);
+        if (realm == null || file == null || !satisfiesAny(level)) {
+            denials.forEach(each -> responses.error(level, each.guard(), each.at(), 403));
+        }
+        if (realm == null || file == null) {
+            return;
+        }
+        // Reject duplicate headers: the server might trust a different one from the one that was
+        // checked.
+        responses.page(guard.and("req.fhdr_cnt(authorization)", "gt", "1"), realm, 400);
+        if (satisfiesAny(level)) {
+            for (Denial each : denials) {
+                requireAuthentication(realm, file, each.guard());
+            }
+        }
+        RuleCondition others = satisfiesAny(level) ? unlisted(level, guard).orElse(null) : guard;
+        if (others != null) {
+            requireAuthentication(realm, file, others);
+        }
+    }
+
+    private void requireAuthentication(ConfigToken realm, ConfigToken file, RuleCondition guard) throws InvalidLineException {
+        if (Interpolator.hasVariables(realm.text())) {
+            throw findings.refuse(
+                    realm,
+                    "the realm cannot contain variables",
+                    "to let some addresses in without a password, write 'satisfy any' and 'allow'");
+        }
+        RuleCondition unauthenticated = guard.andNot("http_auth(" + users.listOf(file) + ")");
+        rules.add(unauthenticated, realm, "http-request", "auth", "realm", realm.text());
+    }
+
+    /** The requests for which a {@code deny} is the first matching line. */
+    record Denial(ConfigToken at, RuleCondition guard) {}
+
+    static List<Denial> denials(Level level, RuleCondition guard) {
+        List<Denial> denials = new ArrayList<>();
+        RuleCondition open = guard;
+        for (Directive line : lines(level)) {
+            ConfigToken address = line.at(0);
+            boolean all = address.is("all");
+            if (line.is("deny")) {
+                denials.add(new Denial(address, all ? open : open.and(isIn("src", address))));
+            } else if (!all) {
+                open = open.andNot(isIn("src", address));
+            }
+            if (all) {
+                break;
+            }
+        }
+        return denials;
+    }
+
+    /** Returns the guard for requests that match no line, or empty if there can be none. */
+    private static Optional<RuleCondition> unlisted(Level level, RuleCondition guard) {
+        RuleCondition open = guard;
+        for (Directive line : lines(level)) {
+            if (line.at(0).is("all")) {
+                return Optional.empty();
+            }
+            open = open.andNot(isIn("src", line.at(0)));
+        }
+        return Optional.of(open);
+    }
+
+    static boolean deniesAll(Level level) {
+        List<Directive> lines = lines(level);
+        return !satisfiesAny(level)
+                && !lines.isEmpty()
+                && lines.getFirst().is("deny")
+                && lines.getFirst().at(0).is("all");
+    }
+
+    private static boolean satisfiesAny(Level level) {
+        return level.value("satisfy").filter(token -> token.is("any")).isPresent();
+    }
+
+    private static List<Directive> lines(Level level) {
+        List<Directive> lines = new ArrayList<>();
+        for (Level at = level; at != null && lines.isEmpty(); at = at.outer()) {
+            at.own().stream()
+                    .filter(each -> each.is("allow") || each.is("deny"))
+                    .forEach(lines::add);
+        }
+        return lines;
+    }
+
+    /** Returns the ACL tokens that test whether a sample is in a network. */
+    static String[] isIn(String sample, ConfigToken address) {
+        return new String[] {ofFamily(sample, address), "-m", "ip", network(address)};
+    }
+
+    /** Restricts the sample to the network's family. A plain ACL would find 2002:a00:1:: in 10.0.0.0/8, and every IPv4 address in ::/0. */
+    static String ofFamily(String sample, ConfigToken address) {
+        return sample + (address.text().contains(":") ? ",ip_only(6)" : ",ip_only(4)");
+    }
+
+    /** Strips leading zeros, which nginx ignores but an ACL reads as octal. */
+    static String network(ConfigToken address) {
+        return address.text().replaceAll("(?<![^.])0+(?=[0-9])", "");
+    }
+}

@@ -1,0 +1,170 @@
+package io.aplomb.balancer.tls.acme;
+
+import io.aplomb.balancer.model.AcmeCertificate;
+import io.aplomb.balancer.tls.LoadedTlsContexts;
+import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Renews one certificate whenever it is due, on a dedicated virtual thread. */
+final class CertificateRenewal {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
+
+    /** Maximum duration of a single wait, so that a system suspend or a clock change is noticed. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+
+    private final ChallengeResponses responses;
+    private final InstantSource clock;
+    private final Semaphore orderPermits;
+    private final Thread thread;
+    private volatile AcmeCertificate certificate;
+    private LoadedTlsContexts contexts;
+    private RenewalPlan plan;
+    private boolean running;
+
+    /** Creates a renewal that has not started yet. @param orderPermits limits the number of concurrent orders */
+    CertificateRenewal(
+            AcmeCertificate certificate,
+            LoadedTlsContexts contexts,
+            InstantSource clock,
+            Semaphore orderPermits) {
+        this.certificate = certificate;
+        this.contexts = contexts;
+        this.clock = clock;
+        this.orderPermits = orderPermits;
+        this.responses = new ChallengeResponses(certificate.authority().tokens(), contexts.challenges());
+        this.plan = firstPlan(contexts);
+        this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
+    }
+
+    /** Snapshot for {@code acme status}. @param expires null if there is no certificate yet */
+    record State(
+            AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
+
+    /** Moves this renewal to a new configuration if that requests the same certificate and has loaded the same one. The current backoff or order continues. Returns whether the renewal was moved. */
+    synchronized boolean tryReconfigure(AcmeCertificate wanted, LoadedTlsContexts newer) {
+        boolean compatible =
+                wanted.file().equals(certificate.file())
+                        && wanted.domains().equals(certificate.domains())
+                        && wanted.authority()
+                                .directory()
+                                .equals(certificate.authority().directory())
+                        && firstPlan(newer).until().equals(plan.until())
+                        && responses.moveTo(wanted.authority().tokens(), newer.challenges());
+        if (compatible) {
+            certificate = wanted;
+            contexts = newer;
+        }
+        return compatible;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void stop() {
+        thread.interrupt();
+    }
+
+    synchronized State state() {
+        Validity validity = contexts.validity(certificate.file());
+        return new State(
+                certificate, running, validity == null ? null : validity.until(), plan.due());
+    }
+
+    /** Orders a certificate immediately, regardless of the schedule. */
+    synchronized void renewNow() {
+        plan = plan.dueNow();
+        notifyAll();
+    }
+
+    private RenewalPlan firstPlan(LoadedTlsContexts loaded) {
+        return loaded.covers(certificate.file(), certificate.domains())
+                ? planned(loaded)
+                : RenewalPlan.first();
+    }
+
+    private RenewalPlan planned(LoadedTlsContexts loaded) {
+        Validity validity = loaded.validity(certificate.file());
+        return validity == null
+                ? RenewalPlan.first()
+                : RenewalPlan.of(validity.from(), validity.until());
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                awaitDue();
+                orderPermits.acquire();
+                try {
+                    attempt();
+                } finally {
+                    orderPermits.release();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            // The certificate is no longer configured, or the process is shutting down.
+        }
+    }
+
+    private synchronized void awaitDue() throws InterruptedException {
+        Duration remaining = Duration.between(clock.instant(), plan.due());
+        while (remaining.isPositive()) {
+            wait(Math.min(remaining.toMillis() + 1, LONGEST_WAIT.toMillis()));
+            remaining = Duration.between(clock.instant(), plan.due());
+        }
+        running = true;
+    }
+
+    private void attempt() throws InterruptedException {
+        String file = certificate.file();
+        try {
+            LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
+            install(new CertificateOrder(certificate, responses).place());
+            LOG.info("{}: a new certificate is in use", file);
+        } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
+            Instant retryAfter =
+                    failed instanceof AcmeRateLimitedException limited
+                            ? limited.getRetryAfter().orElse(null)
+                            : null;
+            finishAttempt(failed(retryAfter));
+            LOG.warn(
+                    "{}: no new certificate, the next try is at {}: {}",
+                    file,
+                    state().due(),
+                    reason(failed));
+        }
+    }
+
+    private synchronized void install(String pem) throws IOException, GeneralSecurityException {
+        contexts.renew(certificate.file(), pem);
+        finishAttempt(planned(contexts).issuedAt(clock.instant()));
+    }
+
+    private static String reason(Throwable failed) {
+        Throwable cause = failed.getCause();
+        String text = String.valueOf(failed.getMessage());
+        return cause == null || text.contains(String.valueOf(cause.getMessage()))
+                ? text
+                : text + ": " + cause;
+    }
+
+    private synchronized RenewalPlan failed(@Nullable Instant retryAfter) {
+        return plan.failed(clock.instant(), retryAfter);
+    }
+
+    private synchronized void finishAttempt(RenewalPlan next) {
+        plan = next;
+        running = false;
+    }
+}

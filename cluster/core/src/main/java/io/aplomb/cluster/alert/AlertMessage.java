@@ -1,0 +1,50 @@
+package io.aplomb.cluster.alert;
+
+import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
+import java.util.List;
+import java.util.Locale;
+
+/** One notification to a recipient, covering one or more records. Immutable. @param incident the id of the incident it is about, or 0 for standalone events @param records the records in chronological order; never empty */
+public record AlertMessage(Status status, long incident, List<AlertRecord> records) {
+
+    /** The kind of notification. */
+    public enum Status {
+        /** A failure started an incident. */
+        ALARM,
+        /** An open incident had further consequences. */
+        UPDATE,
+        /** The resources of a lost node run elsewhere; the node is still away. */
+        RESTORED,
+        /** The incident is resolved. */
+        RECOVERED,
+        /** An event that is not a failure. */
+        NOTICE;
+
+        /** Returns the lower-case name passed to scripts and webhooks. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Copies the list and rejects an empty one. */
+    public AlertMessage {
+        records = List.copyOf(records);
+        if (records.isEmpty()) {
+            throw new IllegalArgumentException("a message needs at least one record");
+        }
+    }
+
+    /** Creates a message for a single event. */
+    public static AlertMessage of(AlertRecord records) {
+        return new AlertMessage(
+                records.isCause() ? Status.ALARM : Status.NOTICE, records.incident(), List.of(records));
+    }
+
+    /** Returns the main record: the last incident transition, or else the first record. */
+    public AlertRecord mainRecord() {
+        return records.reversed().stream()
+                .filter(each -> each.event() instanceof IncidentTransition)
+                .findFirst()
+                .orElse(records.getFirst());
+    }
+}

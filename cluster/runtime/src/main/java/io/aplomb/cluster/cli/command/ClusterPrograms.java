@@ -1,0 +1,126 @@
+package io.aplomb.cluster.cli.command;
+
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.status.MonitorTool;
+import io.aplomb.cluster.cli.status.TopTool;
+import io.aplomb.cluster.pcs.AgentCatalog;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Registry of the cluster command-line programs, indexed by name. */
+public final class ClusterPrograms {
+    /** The programs that read the CIB from the file named by {@code CIB_file}, if it is set. */
+    private static final Set<String> USE_CIB_FILE =
+            Set.of("crm_mon", "crm_verify", "crm_attribute", "crm_resource", "cibadmin");
+
+    private final Map<String, Tool> tools;
+
+    private ClusterPrograms(Map<String, Tool> tools) {
+        this.tools = tools;
+    }
+
+    /** Returns the programs for the client process, where they can only work on files. */
+    public static ClusterPrograms withoutDaemon(AgentCatalog agents) {
+        return of(MachineOperations.none(), agents, InstantSource.system());
+    }
+
+    /** Returns all programs. @param machines executes the machine-level requests */
+    public static ClusterPrograms of(MachineOperations machines, AgentCatalog agents, InstantSource clock) {
+        Map<String, Tool> tools = new LinkedHashMap<>();
+        TopTool top = new TopTool(clock);
+        PcsTool pcs = new PcsTool(machines, agents, clock);
+        tools.put(
+                "pcs",
+                call ->
+                        call.arguments().equals(List.of("cluster", "unit"))
+                                ? UnitFile.print(call)
+                                : pcs.run(call));
+        tools.put("crm_mon", new MonitorTool(clock, top));
+        tools.put(
+                "top",
+                call -> {
+                    if (call.arguments().contains("--help")) {
+                        call.print("Usage: aplomb top\n" + ClusterUsage.description("top") + '\n');
+                        return 0;
+                    }
+                    return top.run(call);
+                });
+        ResourceTool resources = new ResourceTool(clock);
+        tools.put("crm_verify", new VerifyTool(clock));
+        tools.put("crm_node", NodeTool::run);
+        tools.put("crm_attribute", AttributeTools::attribute);
+        tools.put("crm_master", AttributeTools::master);
+        tools.put("attrd_updater", AttributeTools::updater);
+        tools.put("crm_resource", resources::resource);
+        tools.put("cibadmin", ResourceTool::query);
+        tools.put("corosync-cfgtool", CorosyncTools::cfgtool);
+        tools.put("corosync-cmapctl", CorosyncTools::cmapctl);
+        return new ClusterPrograms(tools);
+    }
+
+    /** Returns the names of all programs. */
+    public static Set<String> names() {
+        return ClusterUsage.programs();
+    }
+
+    /** Returns the program with the given name, which must be one of {@link #names}. */
+    public Tool find(String name) {
+        Tool tool = tools.get(name);
+        if (tool == null) {
+            throw new IllegalArgumentException("there is no program " + name);
+        }
+        return tool;
+    }
+
+    /** Returns the file that a command line works on instead of the running cluster. For pcs, the {@code -f} option is removed from the arguments. */
+    public Optional<String> file(
+            String program, List<String> arguments, Map<String, String> environment) {
+        if (program.equals("pcs")) {
+            return pcsFile(arguments);
+        }
+        boolean named =
+                arguments.contains("-p")
+                        || arguments.stream().anyMatch(argument -> argument.startsWith("--xml-"))
+                        || arguments.stream().anyMatch(argument -> argument.matches("-[a-zA-Z]*[xX].*"));
+        if (program.equals("crm_verify") && named) {
+            return Optional.of("-");
+        }
+        return USE_CIB_FILE.contains(program)
+                ? Optional.ofNullable(environment.get("CIB_file"))
+                : Optional.empty();
+    }
+
+    private static Optional<String> pcsFile(List<String> arguments) {
+        for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
+            String argument = arguments.get(i);
+            if (argument.equals("-f") && i + 1 < arguments.size()) {
+                arguments.remove(i);
+                return Optional.of(arguments.remove(i));
+            }
+            if (argument.startsWith("-f") && argument.length() > 2) {
+                arguments.remove(i);
+                return Optional.of(argument.substring(2));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the output of a command line is independent of the cluster. */
+    public static boolean needsNoCluster(String program, List<String> arguments) {
+        if (!program.equals("pcs") && arguments.contains("--help")) {
+            return true;
+        }
+        boolean ofMachines =
+                arguments.size() > 1
+                        && List.of("cluster", "host").contains(arguments.getFirst())
+                        && !arguments.contains("help")
+                        && !arguments.contains("--help");
+        return program.equals("pcs")
+                && (arguments.equals(List.of("cluster", "unit"))
+                        || (!PcsTool.needsCib(arguments) && !ofMachines));
+    }
+}

@@ -1,0 +1,47 @@
+package io.aplomb.cluster.cli.command;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.node.ClusterNode;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Implements {@code --wait}, which waits until the cluster has nothing left to do. */
+public final class ClusterWait {
+    /** The default timeout of pcs: one hour. */
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
+
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
+    private ClusterWait() {}
+
+    /** Waits until the cluster is idle. @param seconds the timeout, or 0 for the default @throws CommandFailure on timeout */
+    public static void untilIdle(ClusterNode node, long seconds)
+            throws CommandFailure, InterruptedException {
+        Duration timeout = seconds == 0 ? DEFAULT_TIMEOUT : Duration.ofSeconds(seconds);
+        if (!awaitResult(node.awaitIdle(timeout), timeout.plus(SLACK))) {
+            throw CommandFailure.because("waiting timeout");
+        }
+    }
+
+    /** Waits until the cluster is idle, and returns false on timeout. */
+    static boolean isIdleWithin(ClusterNode node, long seconds)
+            throws CommandFailure, InterruptedException {
+        Duration timeout = Duration.ofSeconds(seconds);
+        return awaitResult(node.awaitIdle(timeout), timeout.plus(SLACK));
+    }
+
+    private static boolean awaitResult(CompletableFuture<Boolean> idle, Duration timeout)
+            throws CommandFailure, InterruptedException {
+        try {
+            return idle.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException failed) {
+            return LiveCluster.await(CompletableFuture.failedFuture(failed.getCause()));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.aplomb.cluster.cli.status;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.model.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Status warnings about dangerous or easily forgotten settings, each with the command that fixes it. */
+final class StatusWarnings {
+    private StatusWarnings() {}
+
+    static List<String> of(StatusSnapshot snapshot, ToolCall call) throws CommandFailure {
+        List<String> warnings = new ArrayList<>();
+        if (snapshot.report().settings().fencingEnabled() && !snapshot.report().hasFenceDevice()) {
+            warnings.add("No stonith devices and stonith-enabled is not false");
+        }
+        moveConstraintWarning(snapshot.cib()).ifPresent(warnings::add);
+        if (call.cluster().isLive()) {
+            Optional<String> noQuorum = call.cluster().node().view().lackOfQuorum();
+            noQuorum.ifPresent(reason -> warnings.add("No quorum: " + reason));
+            warnings.addAll(twoNodeWarnings(snapshot, call.cluster().node().state().membership()));
+        }
+        return warnings;
+    }
+
+    private static Optional<String> moveConstraintWarning(Element cib) {
+        TreeSet<String> resources = new TreeSet<>();
+        for (Element constraint :
+                cib.childOrEmpty("configuration")
+                        .childOrEmpty("constraints")
+                        .children("rsc_location")) {
+            if (constraint.id().startsWith("cli-")) {
+                resources.add(constraint.attribute("rsc", ""));
+            }
+        }
+        return resources.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Following resources have been moved and their move constraints are still"
+                                + " in place: '"
+                                + String.join("', '", resources)
+                                + "'\nRun 'pcs constraint location' or 'pcs resource clear <resource"
+                                + " id>' to view or remove the constraints, respectively");
+    }
+
+    /** Warns about two-node clusters, in which neither node can determine which one is partitioned. */
+    private static List<String> twoNodeWarnings(StatusSnapshot snapshot, Membership membership) {
+        if (membership.voters() != 2) {
+            return List.of();
+        }
+        boolean fencing =
+                snapshot.report().settings().fencingEnabled() && hasDevice(snapshot.cib());
+        boolean ignored = snapshot.report().quorumPolicy().equals("ignore");
+        String names =
+                membership.members().stream()
+                        .filter(Member::votes)
+                        .map(Member::name)
+                        .reduce((a, b) -> a + " and " + b)
+                        .orElse("");
+        String remedy =
+                "\nAdding any small third machine as a witness makes this safe:"
+ + " aplomb quorum witness add NAME addr=ADDRESS";
+        if (ignored && !fencing) {
+            return List.of(
+                    "Two nodes, no-quorum-policy=ignore and no fencing: when "
+                            + names
+                            + " lose contact, neither can determine which of them is cut off."
+ + " Configuration changes still need both; resources run only where a"
+ + " lease allows"
+                            + remedy);
+        }
+        return List.of(
+                "Two nodes without a witness: when one of "
+                        + names
+                        + " is lost the other has no majority"
+                        + (fencing ? " until it has fenced it" : " and stops its resources")
+                        + remedy);
+    }
+
+    /** Returns whether there is a fence device that another node can use. A watchdog does not count. */
+    private static boolean hasDevice(Element in) {
+        return (in.is("primitive") && "stonith".equals(in.attribute("class")))
+                || in.children().stream().anyMatch(StatusWarnings::hasDevice);
+    }
+}

@@ -1,0 +1,88 @@
+package io.aplomb.cluster.join;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * First message on a connection.
+ *
+ * <pre>
+ *   client                                server
+ *   Hello(name, optional token name)
+ *                                         Verdict(ok or reason, name)
+ *   with a token:
+ *   first message of the proof            first message
+ *   second                                second
+ *   confirmation
+ *                                         Verdict(ok or reason, name), confirmation
+ * </pre>
+ *
+ * @param host the client's name
+ * @param token the name of the token that both sides must prove, or empty if the client expects the
+ *     server to know it already
+ */
+record EnrolHello(String host, Optional<String> token) {
+
+    private static final int VERSION = 1;
+
+    byte[] encoded() {
+        return EnrolCodec.toBytes(
+                out -> {
+                    out.writeByte(VERSION);
+                    EnrolCodec.text(out, host);
+                    out.writeBoolean(token.isPresent());
+                    EnrolCodec.text(out, token.orElse(""));
+                });
+    }
+
+    static EnrolHello decoded(byte[] bytes) throws IOException {
+        return EnrolCodec.read(
+                bytes,
+                in -> {
+                    if (in.readUnsignedByte() != VERSION) {
+                        throw new EnrolException(
+                                EnrolException.Reason.PROTOCOL, "the peer runs an incompatible version of Aplomb");
+                    }
+                    String host = EnrolCodec.text(in);
+                    boolean withToken = in.readBoolean();
+                    String token = EnrolCodec.text(in);
+                    return new EnrolHello(
+                            host, withToken ? Optional.of(token) : Optional.empty());
+                });
+    }
+
+    /** The server's reply. @param refusal the reason for rejection, or empty if accepted @param host the server's name @param confirmation the server's confirmation of the proof, or empty before the proof */
+    record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
+
+        byte[] encoded() {
+            return EnrolCodec.toBytes(
+                    out -> {
+                        EnrolCodec.text(out, refusal.map(Enum::name).orElse(""));
+                        EnrolCodec.text(out, host);
+                        EnrolCodec.bytes(out, confirmation);
+                    });
+        }
+
+        static Verdict decoded(byte[] bytes) throws IOException {
+            return EnrolCodec.read(
+                    bytes,
+                    in -> {
+                        String reason = EnrolCodec.text(in);
+                        String host = EnrolCodec.text(in);
+                        return new Verdict(reason(reason), host, EnrolCodec.bytes(in));
+                    });
+        }
+
+        private static Optional<EnrolException.Reason> reason(String name) {
+            if (name.isEmpty()) {
+                return Optional.empty();
+            }
+            for (EnrolException.Reason reason : EnrolException.Reason.values()) {
+                if (reason.name().equals(name)) {
+                    return Optional.of(reason);
+                }
+            }
+            return Optional.of(EnrolException.Reason.PROTOCOL);
+        }
+    }
+}

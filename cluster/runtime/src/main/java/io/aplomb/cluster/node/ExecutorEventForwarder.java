@@ -1,0 +1,56 @@
+package io.aplomb.cluster.node;
+
+import io.aplomb.cluster.agent.ExecutorListener;
+import io.aplomb.cluster.controller.Input;
+import io.aplomb.cluster.controller.OperationResult;
+import io.aplomb.cluster.watchdog.LeaseWatchdog;
+import io.aplomb.cluster.watchdog.LeasedResource;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Forwards executor events: results go to the controller and the timeline, and held resources go to the lease watchdog. */
+final class ExecutorEventForwarder implements ExecutorListener {
+    /** Registration timeout. It allows for a hung watchdog, which is replaced after five seconds. */
+    private static final long WATCHDOG_TIMEOUT_S = 15;
+
+    private final ControlLoop loop;
+    private final LeaseWatchdog watchdog;
+    private final ClusterEventEmitter emitter;
+
+    ExecutorEventForwarder(ControlLoop loop, LeaseWatchdog watchdog, ClusterEventEmitter emitter) {
+        this.loop = loop;
+        this.watchdog = watchdog;
+        this.emitter = emitter;
+    }
+
+    @Override
+    public void result(OperationResult result) {
+        emitter.operationFinished(result);
+        loop.submit(new Input.Finished(result));
+    }
+
+    /** Registers the resource with the watchdog. A resource that the watchdog could not stop must not be started. */
+    @Override
+    public void held(LeasedResource leased) {
+        try {
+            watchdog.register(leased).get(WATCHDOG_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while registering with the lease watchdog");
+        } catch (ExecutionException | TimeoutException failure) {
+            throw new IllegalStateException(
+                    "the lease watchdog did not acknowledge " + leased.id() + ", so it could not be stopped in an emergency");
+        }
+    }
+
+    @Override
+    public void dependenciesReduced(LeasedResource leased) {
+        var _ = watchdog.register(leased);
+    }
+
+    @Override
+    public void released(String resource) {
+        watchdog.release(resource);
+    }
+}

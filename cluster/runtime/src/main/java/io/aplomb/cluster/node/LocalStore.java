@@ -1,0 +1,107 @@
+package io.aplomb.cluster.node;
+
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.pki.ClusterIdentity;
+import io.aplomb.cluster.pki.ClusterTls;
+import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.cluster.store.Store;
+import io.aplomb.cluster.store.StoreIdentity;
+import io.aplomb.cluster.store.StoreListener;
+import io.aplomb.cluster.store.StoreSettings;
+import io.aplomb.cluster.store.StoreTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Manages this node's on-disk store: initializes it once, opens it on later starts, and rebuilds it when the node continues alone. Not thread-safe. */
+final class LocalStore {
+    private final NodeFiles files;
+    private final StoreSettings settings;
+    private final String identity;
+
+    /** Creates an instance. @param me this node's membership entry @param trusted decides which holders of a cluster certificate may connect */
+    LocalStore(
+            NodeFiles files,
+            String cluster,
+            Member me,
+            NodeCertificateRenewal renewal,
+            NodeSettings settings,
+            Predicate<NodeSubject> trusted) {
+        this.files = files;
+        this.settings = settings(files.state(), cluster, me, renewal, settings, trusted);
+        this.identity = me.identity();
+    }
+
+    static StoreSettings settings(
+            Path state,
+            String cluster,
+            Member me,
+            NodeCertificateRenewal renewal,
+            NodeSettings settings,
+            Predicate<NodeSubject> trusted) {
+        ClusterIdentity identity = renewal.identity();
+        return new StoreSettings(
+                new NodeFiles(state).store(),
+                cluster,
+                MembershipConversions.storeMember(me),
+                new InetSocketAddress(me.addresses().getFirst(), me.storePort()),
+                new StoreTls(
+                        identity.key(),
+                        renewal::certificate,
+                        identity.authority(),
+                        ClusterTls.trustManager(identity, trusted, InstantSource.system())),
+                settings.store(),
+                Map.of());
+    }
+
+    /** Returns the membership according to the disk. If the process crashed between rebuilding the store and recording that it is alone, the outdated membership file is corrected. */
+    static Optional<Membership> membership(NodeFiles files, String self) throws IOException {
+        Optional<Membership> known = files.membership();
+        long generation = Store.identity(files.store()).map(StoreIdentity::generation).orElse(0L);
+        if (known.isEmpty() || generation <= known.get().generation()) {
+            return known;
+        }
+        Membership alone = NodeRejoins.alone(known.get(), self, generation);
+        files.write(alone);
+        return Optional.of(alone);
+    }
+
+    /** Opens the store, initializing it on first use. Fails if a store that was initialized is missing, because a node that has lost its log could undo committed entries with its vote. */
+    Store open(Membership membership, ReplicatedClusterState stateMachine, StoreListener listener)
+            throws IOException {
+        Store store;
+        if (Store.identity(files.store()).isPresent()) {
+            store = Store.open(settings, stateMachine, listener);
+        } else if (files.initializedIdentity().equals(Optional.of(identity))) {
+            throw new IOException(
+                    ("%s is missing, so this node has lost committed data and must not"
+ + " vote. Remove it and add it again from another node: aplomb cluster"
+ + " node remove %s, then node add %s. If there is no other node: aplomb"
+ + " cluster destroy, then setup")
+                            .formatted(
+                                    files.store(), settings.self().name(), settings.self().name()));
+        } else if (identity.indexOf('/') >= 0) {
+            store = Store.join(settings, membership.generation(), stateMachine, listener);
+        } else {
+            store = Store.bootstrap(settings, MembershipConversions.store(membership), stateMachine, listener);
+        }
+        files.markInitialized(identity);
+        return store;
+    }
+
+    /** Makes this node the only voter, keeping all its data. The store must be closed. @param known the membership to use if nothing has been committed yet */
+    Membership continueAlone(Membership known) throws IOException {
+        ReplicatedClusterState all = new ReplicatedClusterState(known, _ -> {});
+        long generation = Store.rebuild(settings, all).generation();
+        // The rebuilt state may include entries that this node had not applied yet.
+        Membership alone =
+                NodeRejoins.alone(all.state().membership(), settings.self().name(), generation);
+        files.write(alone);
+        return alone;
+    }
+}

@@ -1,0 +1,267 @@
+package io.aplomb.cluster.notify;
+
+import io.aplomb.cluster.alert.AlertLog;
+import io.aplomb.cluster.alert.AlertMessage;
+import io.aplomb.cluster.alert.Recipient;
+import io.aplomb.cluster.alert.Recipients;
+import io.aplomb.cluster.alert.AlertDispatcher;
+import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.model.AlertTransports;
+import io.aplomb.cluster.notify.AlertChannel.UndeliveredException;
+import io.aplomb.cluster.rules.RuleInput;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Delivers cluster alerts to their recipients while this node is the leader. Delivery progress is replicated, so the next leader resumes where this one stopped. <p>{@link #update} must be called from one thread at a time, and never waits for a recipient. */
+public final class AlertService implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
+
+    /** Polling interval while alerts are waiting to become due. */
+    private static final long TICK_MS = 200;
+
+    /** Delay before retrying a failed commit of the delivery progress. */
+    private static final long COMMIT_RETRY_NS = 1_000_000_000;
+
+    /** Delays before successive delivery retries. */
+    static final List<Duration> RETRY_DELAYS =
+            List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(30));
+
+    private static final long SHUTDOWN_TIMEOUT_MS = 2_000;
+
+    private final String self;
+    private final Function<Command, CompletableFuture<?>> submit;
+    private final List<Duration> retryDelays;
+    private final WebhookAlertChannel webhooks = new WebhookAlertChannel();
+    private final Map<String, AlertChannel> channels;
+    private final AlertChannel scripts;
+    private final AlertDispatcher dispatcher = new AlertDispatcher();
+    private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+    private final ExecutorService deliveries = Executors.newVirtualThreadPerTaskExecutor();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Thread thread;
+
+    /** Arguments of the last update. Only the caller of {@link #update} accesses these two fields. */
+    private @Nullable AlertLog lastLog;
+
+    private boolean seenLeading;
+
+    /** Whether this node is the leader. Deliveries check it before retrying. */
+    private volatile boolean isLeader;
+
+    /** This field and the following ones are confined to the alert thread. */
+    private @Nullable ClusterState state;
+
+    private boolean committing;
+    private long nextCommitNs;
+
+    /** Starts the alert thread. @param submit commits a command to the replicated log */
+    public AlertService(String self, Function<Command, CompletableFuture<?>> submit) {
+        this(self, submit, new ScriptAlertChannel(), RETRY_DELAYS);
+    }
+
+    /** Creates an instance with a custom script channel and retry delays, for tests. */
+    AlertService(
+            String self,
+            Function<Command, CompletableFuture<?>> submit,
+            AlertChannel scripts,
+            List<Duration> retryDelays) {
+        this.self = self;
+        this.submit = submit;
+        this.scripts = scripts;
+        this.retryDelays = List.copyOf(retryDelays);
+        this.channels =
+                Map.of(
+                        AlertTransports.MAIL, new MailAlertChannel(),
+                        AlertTransports.WEBHOOK, webhooks,
+                        AlertTransports.SNMP, new SnmpAlertChannel());
+        this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
+    }
+
+    /** Supplies the current state and whether this node is responsible for sending its alerts. Cheap if nothing has changed. */
+    public void update(ClusterState current, boolean leading) {
+        AlertLog alertLog = current.alertLog();
+        if (alertLog == lastLog && leading == seenLeading) {
+            return;
+        }
+        lastLog = alertLog;
+        seenLeading = leading;
+        isLeader = leading;
+        events.add(() -> state = current);
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                step(isWaiting() ? poll() : events.take());
+            }
+        } catch (InterruptedException interrupted) {
+            LOG.debug("the alert service is stopping");
+        }
+    }
+
+    private void step(@Nullable Runnable event) {
+        try {
+            if (event != null) {
+                event.run();
+            }
+            if (events.isEmpty()) {
+                dispatch();
+            }
+        } catch (RuntimeException defect) {
+            // Keep running, so that other recipients still get their alerts.
+            LOG.error("internal error in the alert service", defect);
+        }
+    }
+
+    private @Nullable Runnable poll() throws InterruptedException {
+        return events.poll(TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isWaiting() {
+        ClusterState snapshot = state;
+        return isLeader && snapshot != null && !snapshot.alertLog().pending().isEmpty();
+    }
+
+    private void dispatch() {
+        ClusterState snapshot = state;
+        if (!isLeader || snapshot == null || !snapshot.alertLog().hasRecipients()) {
+            return;
+        }
+        List<Recipient> recipients =
+                Recipients.of(
+                        snapshot.configuration(),
+                        RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
+        AlertSender sender =
+                new AlertSender(name(snapshot), snapshot.membership().id(), self, ZoneId.systemDefault());
+        for (Delivery delivery : dispatcher.next(snapshot.alertLog(), recipients, System.nanoTime())) {
+            var _ = deliveries.submit(() -> deliver(delivery, sender));
+        }
+        commitProgress(snapshot.alertLog());
+    }
+
+    private static String name(ClusterState state) {
+        String name = state.property("cluster-name");
+        return name == null || name.isEmpty() ? state.membership().cluster() : name;
+    }
+
+    /** Commits the delivery progress to the replicated log. */
+    private void commitProgress(AlertLog alertLog) {
+        Map<String, Long> delivered = dispatcher.uncommittedOffsets(alertLog);
+        if (delivered.isEmpty() || committing || System.nanoTime() - nextCommitNs < 0) {
+            return;
+        }
+        committing = true;
+        var _ =
+                submit.apply(new Command.AlertsDelivered(delivered))
+                        .whenComplete(
+                                (_, failure) ->
+                                        events.add(
+                                                () -> {
+                                                    committing = false;
+                                                    nextCommitNs =
+                                                            failure == null
+                                                                    ? System.nanoTime()
+                                                                    : System.nanoTime() + COMMIT_RETRY_NS;
+                                                }));
+    }
+
+    private void deliver(Delivery delivery, AlertSender sender) {
+        boolean done = true;
+        try {
+            for (AlertMessage message : delivery.messages()) {
+                done &= deliver(delivery.recipient(), message, sender);
+            }
+        } catch (InterruptedException ended) {
+            done = false;
+        } catch (RuntimeException defect) {
+            LOG.error("internal error while sending an alert to {}", delivery.recipient().key(), defect);
+        }
+        boolean delivered = done;
+        events.add(
+                () -> {
+                    if (delivered) {
+                        dispatcher.finished(delivery);
+                    } else {
+                        dispatcher.abandoned(delivery);
+                    }
+                });
+    }
+
+    /** Delivers a message, with retries. Returns false if the delivery is left to another node. */
+    private boolean deliver(Recipient recipient, AlertMessage message, AlertSender sender)
+            throws InterruptedException {
+        AlertChannel channel = recipient.transport().map(channels::get).orElse(scripts);
+        if (recipient.transport().isPresent() && !channels.containsKey(recipient.transport().get())) {
+            LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
+            return true;
+        }
+        int tries = 0;
+        while (true) {
+            try {
+                channel.deliver(recipient, message, sender);
+                LOG.debug("alert {}: delivered {}", recipient.key(), message);
+                return true;
+            } catch (UndeliveredException failure) {
+                boolean last = failure.isPermanent() || tries >= retries(recipient, channel);
+                LOG.warn(
+                        "alert {}: {} could not deliver \"{}\": {}; {}",
+                        recipient.key(),
+                        recipient.path(),
+                        sender.subject(recipient, message),
+                        failure.getMessage(),
+                        last ? "giving up" : "trying again");
+                if (last) {
+                    return true;
+                }
+            }
+            Duration pause = retryDelays.get(Math.min(tries, retryDelays.size() - 1));
+            boolean closed = ended.await(pause.toMillis(), TimeUnit.MILLISECONDS);
+            tries++;
+            if (closed || !isLeader) {
+                return false;
+            }
+        }
+    }
+
+    private static int retries(Recipient recipient, AlertChannel channel) {
+        try {
+            return RecipientOptions.number(recipient, "retries", channel.retries());
+        } catch (UndeliveredException invalid) {
+            return channel.retries();
+        }
+    }
+
+    /** Stops the service. Deliveries in progress get a short time to finish; those waiting for a retry are abandoned. */
+    @Override
+    public void close() {
+        isLeader = false;
+        ended.countDown();
+        thread.interrupt();
+        deliveries.shutdown();
+        try {
+            if (!deliveries.awaitTermination(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                LOG.warn("aborting the alert deliveries in progress");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            deliveries.shutdownNow();
+            webhooks.close();
+        }
+    }
+}

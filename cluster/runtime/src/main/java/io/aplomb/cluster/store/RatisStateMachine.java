@@ -1,0 +1,274 @@
+package io.aplomb.cluster.store;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adapter from a {@link ReplicatedStateMachine} to the state machine interface of Ratis. One Ratis thread applies entries and takes and restores snapshots. Notifications may arrive on any thread, often with Ratis's lock held, and are only forwarded. */
+final class RatisStateMachine extends BaseStateMachine {
+    private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
+
+    /** Internal callbacks, none of which may block. */
+    interface Watcher {
+        void leaderChanged();
+
+        void withoutLeader();
+
+        /** Called after this node has applied a committed entry. */
+        void applied();
+
+        /** Called when Ratis has shut down this node's division. */
+        void stopped();
+    }
+
+    private final StoreIdentity identity;
+    private final ReplicatedStateMachine machine;
+    private final StoreEventDispatcher events;
+    private final Watcher watcher;
+    private final ClientSessions sessions = new ClientSessions();
+    private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
+    private final TreeMap<Long, CompletableFuture<Void>> waiting =
+            new TreeMap<>(); // guarded by itself
+    private volatile RaftServer.@Nullable Division division;
+
+    RatisStateMachine(
+            StoreIdentity identity, ReplicatedStateMachine machine, StoreEventDispatcher events, Watcher watcher) {
+        this.identity = identity;
+        this.machine = machine;
+        this.events = events;
+        this.watcher = watcher;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
+            throws IOException {
+        super.initialize(server, groupId, storage);
+        getLifeCycle()
+                .startAndTransition(
+                        () -> {
+                            snapshots.init(storage);
+                            load(snapshots.getLatestSnapshot());
+                        },
+                        IOException.class);
+    }
+
+    private boolean load(@Nullable SingleFileSnapshotInfo latest) throws IOException {
+        if (latest == null) {
+            return false;
+        }
+        try {
+            Snapshot snapshot = Snapshot.decode(Files.readAllBytes(latest.getFile().getPath()));
+            sessions.decode(snapshot.sessions());
+            machine.restore(snapshot.machine());
+        } catch (IOException broken) {
+            throw new StoreDamagedException(
+                    latest.getFile().getPath(), String.valueOf(broken.getMessage()), identity);
+        }
+        setLastAppliedTermIndex(latest.getTermIndex());
+        completeWaiters();
+        return true;
+    }
+
+    /** Called when a snapshot is about to be installed. {@link #reinitialize} follows. */
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        if (load(snapshots.loadLatestSnapshot())) {
+            TermIndex last = getLastAppliedTermIndex();
+            events.restored(last.getTerm(), last.getIndex());
+        }
+        if (getLifeCycleState() == LifeCycle.State.PAUSED) {
+            getLifeCycle().transition(LifeCycle.State.STARTING);
+            getLifeCycle().transition(LifeCycle.State.RUNNING);
+        }
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return snapshots;
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
+        byte[] result =
+                apply(
+                        entry.getTerm(),
+                        entry.getIndex(),
+                        entry.getStateMachineLogEntry().getLogData());
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        completeWaiters();
+        watcher.applied();
+        return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(result)));
+    }
+
+    private byte[] apply(long term, long index, ByteString data) {
+        EntryApplier applier = new EntryApplier(sessions, machine);
+        try {
+            ApplyResult result =
+                    applier.apply(term, index, CommandEnvelope.decode(data.asReadOnlyByteBuffer()));
+            applier.newlyApplied()
+                    .ifPresent(command -> events.applied(term, index, command, result.reply()));
+            return result.encode();
+        } catch (RuntimeException failure) {
+            LOG.error("the command at {} could not be applied", index, failure);
+            events.broken(
+                    "the command at index "
+                            + index
+                            + " could not be applied: "
+                            + failure
+                            + ". This is a bug, and it will affect every node.");
+            throw failure;
+        }
+    }
+
+    /** Returns an empty reply. Only {@link CommitIndexPropagator} reads through Ratis, and it ignores the result. */
+    @Override
+    public CompletableFuture<Message> query(Message request) {
+        return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    /** Returns a future that completes, on the applying thread, once all entries up to the index are applied. */
+    CompletableFuture<Void> applied(long index) {
+        synchronized (waiting) {
+            return getLastAppliedTermIndex().getIndex() >= index
+                    ? CompletableFuture.completedFuture(null)
+                    : waiting.computeIfAbsent(index, any -> new CompletableFuture<>()).copy();
+        }
+    }
+
+    private void completeWaiters() {
+        List<CompletableFuture<Void>> reached;
+        synchronized (waiting) {
+            var passed = waiting.headMap(getLastAppliedTermIndex().getIndex(), true);
+            reached = List.copyOf(passed.values());
+            passed.clear();
+        }
+        reached.forEach(one -> one.complete(null));
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        TermIndex last = getLastAppliedTermIndex();
+        File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
+        try {
+            DurableFiles.replace(
+                    file.toPath(), new Snapshot(sessions.encode(), machine.snapshot()).encode());
+            FileInfo info = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
+            snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
+        } catch (IOException | IllegalStateException unwritten) {
+            // The log still has all entries. It grows until a snapshot succeeds.
+            LOG.warn("{}: cannot write a snapshot: {}", file, unwritten.toString());
+            throw new IOException(unwritten);
+        }
+        return last.getIndex();
+    }
+
+    private RaftServer.@Nullable Division division() {
+        RaftServer.Division found = division;
+        if (found == null && getServer().isDone()) {
+            try {
+                found = getServer().join().getDivision(getGroupId());
+                division = found;
+            } catch (IOException gone) {
+                return null;
+            }
+        }
+        return found;
+    }
+
+    private long term() {
+        RaftServer.Division of = division();
+        return of == null ? 0 : of.getInfo().getCurrentTerm();
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        events.leads(term());
+        watcher.leaderChanged();
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pending) {
+        events.steppedDown(term());
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+        if (leader.equals(self.getPeerId())) {
+            return; // reported when the leader is ready
+        }
+        events.follows(Optional.of(RatisConversions.memberId(leader)), term());
+        watcher.leaderChanged();
+    }
+
+    @Override
+    public void notifyConfigurationChanged(
+            long term, long index, RaftConfigurationProto configuration) {
+        RaftServer.Division of = division();
+        if (of != null && configuration.getOldPeersCount() == 0) {
+            events.membersChanged(RatisConversions.members(of.getRaftConf()));
+        }
+    }
+
+    @Override
+    public void notifyExtendedNoLeader(RoleInfoProto role) {
+        watcher.withoutLeader();
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        events.broken(
+                "the log could not be written: "
+                        + cause
+                        + ". Free some disk space or replace the disk, then start this node again.");
+        watcher.stopped();
+    }
+
+    /** Ratis shuts down a node when the others report that it is not a member. */
+    @Override
+    public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
+        if (!wholeServer) {
+            events.removed();
+        }
+    }
+
+    @Override
+    public void close() {
+        getLifeCycle().checkStateAndClose();
+        watcher.stopped();
+    }
+}

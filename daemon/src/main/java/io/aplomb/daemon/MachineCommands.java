@@ -1,0 +1,125 @@
+package io.aplomb.daemon;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.node.ClusterNodeFactory;
+import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.host.process.StateDirectory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The machine-level {@code cluster} subcommands that pcs does not have. */
+final class MachineCommands {
+    private static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
+
+    private final StateDirectory state;
+    private final NodeLifecycle lifecycle;
+    private final ClusterNodeFactory nodes;
+    private final EnrolTokens tokens;
+    private final Tool join;
+    private final Tool events;
+
+    /** Creates the commands. @param join the implementation of {@code cluster join} @param events the implementation of {@code cluster events} */
+    MachineCommands(
+            StateDirectory state,
+            NodeLifecycle lifecycle,
+            ClusterNodeFactory nodes,
+            EnrolTokens tokens,
+            Tool join,
+            Tool events) {
+        this.state = state;
+        this.lifecycle = lifecycle;
+        this.nodes = nodes;
+        this.tokens = tokens;
+        this.join = join;
+        this.events = events;
+    }
+
+    Map<String, Tool> commands() {
+        Map<String, Tool> commands = new LinkedHashMap<>();
+        commands.put("cluster token", this::token);
+        commands.put("cluster recover", this::recover);
+        commands.put("cluster join", join);
+        commands.put("cluster events", events);
+        return commands;
+    }
+
+    private int token(ToolCall call) throws CommandFailure {
+        Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
+        try {
+            call.print(tokens.create(TOKEN_LIFETIME) + "\n");
+        } catch (IOException failed) {
+            throw CommandFailure.because(String.valueOf(failed.getMessage()));
+        }
+        call.warn(
+                List.of(
+                        "This token admits one machine and expires in an hour. On that"
+ + " machine, run aplomb host auth NAME -p TOKEN or, to join the cluster"
+ + " of this one, aplomb cluster join NAME -p TOKEN"));
+        return 0;
+    }
+
+    /** Forms a cluster from the surviving nodes after the permanent loss of a majority. */
+    private int recover(ToolCall call) throws CommandFailure {
+        Arguments arguments = Arguments.of(call.arguments(), Set.of("--force"), Set.of());
+        if (lifecycle.node().isPresent()) {
+            throw CommandFailure.because(
+                    "the node is running on this machine", "  stop it first: aplomb cluster stop --force");
+        }
+        try {
+            Membership known =
+                    new NodeFiles(state.path())
+                            .membership()
+                            .orElseThrow(() -> CommandFailure.because("no cluster is set up here"));
+            List<Member> survivors = new ArrayList<>();
+            for (String name : arguments.operands()) {
+                survivors.add(
+                        known.find(name)
+                                .orElseThrow(
+                                        () ->
+                                                CommandFailure.because(
+                                                        "'%s' does not belong to this cluster"
+                                                                .formatted(name))));
+            }
+            if (survivors.isEmpty()) {
+                throw CommandFailure.because(
+                        "specify the surviving nodes: aplomb cluster recover NODE... --force");
+            }
+            if (!arguments.has("--force")) {
+                throw CommandFailure.because(
+                        "this will reduce the cluster to %s"
+                                .formatted(
+                                        String.join(
+                                                ", ",
+                                                survivors.stream().map(Member::name).toList())),
+                        "  Make sure that every other node is off and stays off: changes that"
+ + " only they have are lost, and their resources could run twice.",
+                        "  If several nodes survive, run this on the one that was a member"
+ + " most recently: its state becomes the state of the cluster.",
+                        "  Then repeat the command with --force.");
+            }
+            Membership reduced =
+                    new Membership(known.cluster(), known.id(), known.generation(), survivors);
+            nodes.recover(state.path(), reduced);
+            call.print(
+                    "Recovered; start it here: aplomb cluster start\n"
+                            + (survivors.size() > 1
+                                    ? "Then start the other surviving nodes; they reinitialize and regain"
+ + " their vote.\n"
+                                    : ""));
+            return 0;
+        } catch (IOException failed) {
+            throw CommandFailure.because(String.valueOf(failed.getMessage()));
+        }
+    }
+}

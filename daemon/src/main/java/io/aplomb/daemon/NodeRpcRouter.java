@@ -1,0 +1,347 @@
+package io.aplomb.daemon;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.LinkStatus;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.status.ClusterStatusMapper;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.host.control.BufferingCaller;
+import io.aplomb.host.control.MachineServices;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.control.LocalStatusCache;
+import io.aplomb.host.rpc.Caller;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes console requests through this daemon to all machines: requests for the platform snapshot, and those that {@link MachineServices} serves. A machine that this one does not know is reached through one that does. Thread-safe. */
+final class NodeRpcRouter implements AutoCloseable {
+
+    /** The program name on the admin socket that selects this router. */
+    static final String NAME = "machines";
+
+    private static final String SNAPSHOT = "picture";
+    private static final String FORWARD = "ask";
+
+    /** Request to run a pcs command on behalf of a user, on a node that has the configuration. */
+    private static final String RUN_PCS = "deed";
+
+    /** Request between machines for a status report. With {@link #SNAPSHOT}, it includes the cluster. */
+    private static final String STATUS = "stand";
+
+    /** Request between machines to forward a request to a third machine. */
+    private static final String RELAY = "relay";
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+
+    /** Time to wait for all machines together. A slower one is shown with its previous status. */
+    private static final long COLLECT_TIMEOUT_MS = 700;
+
+    private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final String self;
+    private final Path socket;
+    private final NodeFiles files;
+    private final NodeLifecycle lifecycle;
+    private final RemoteMachineClient others;
+    private final MachineServices services;
+    private final LocalStatusCache machine;
+    private final InstantSource clock;
+    private final Map<String, RemoteMachineStatus> remotes = new ConcurrentHashMap<>();
+    private @Nullable PlatformSnapshot snapshot;
+    private long snapshotNs;
+
+    NodeRpcRouter(
+            DaemonSettings settings,
+            NodeLifecycle lifecycle,
+            RemoteMachineClient others,
+            MachineServices services,
+            InstantSource clock) {
+        this.self = settings.name();
+        this.socket = settings.state().socket();
+        this.files = new NodeFiles(settings.state().path());
+        this.lifecycle = lifecycle;
+        this.others = others;
+        this.services = services;
+        this.machine = new LocalStatusCache(self, settings.environment());
+        this.clock = clock;
+    }
+
+    /** Serves a console request: {@code picture}, {@code ask MACHINE ARGUMENT...} or {@code deed AUTHOR ARGUMENT...}. */
+    int execute(Caller caller) {
+        List<String> arguments = caller.request().arguments();
+        try {
+            String requested = arguments.size() > 1 ? arguments.get(1) : "";
+            caller.out()
+                    .print(
+                            switch (requested) {
+                                case SNAPSHOT -> PlatformJson.write(snapshot());
+                                case FORWARD -> forward(arguments.get(2), arguments.subList(3, arguments.size()));
+                                case RUN_PCS -> runPcs(arguments.subList(1, arguments.size()));
+                                default -> throw new IOException("unknown request: " + requested);
+                            });
+            return 0;
+        } catch (IOException failed) {
+            caller.err().print(failed.getMessage());
+            return 1;
+        }
+    }
+
+    /** Forwards a request. An action invalidates the cached snapshot, because the next action may refer to something that this one added. */
+    private String forward(String name, List<String> request) throws IOException {
+        String response = send(name, request);
+        if (request.indexOf(MachineServices.ACT) == 0) {
+            synchronized (this) {
+                snapshot = null;
+            }
+        }
+        return response;
+    }
+
+    /** Serves a request from another machine. */
+    EnrolReply handleRemote(List<String> arguments) {
+        try {
+            return new EnrolReply.Output(0, dispatch(arguments), "");
+        } catch (IOException failed) {
+            return new EnrolReply.Output(1, "", String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private String dispatch(List<String> arguments) throws IOException {
+        return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
+            case STATUS -> PlatformJson.write(localReport(arguments.contains(SNAPSHOT)));
+            case RELAY -> {
+                String to = arguments.get(1);
+                List<String> request = arguments.subList(2, arguments.size());
+                yield to.equals(self) ? dispatch(request) : sendDirectly(to, request);
+            }
+            case RUN_PCS -> runPcsLocally(arguments);
+            case MachineServices.ACT -> {
+                String outcome = services.handle(arguments);
+                machine.invalidate();
+                yield outcome;
+            }
+            default -> services.handle(arguments);
+        };
+    }
+
+    /** Runs a pcs command. A witness has no configuration to change, so it forwards the command to a full node. */
+    private String runPcs(List<String> arguments) throws IOException {
+        if (!isWitness(membership())) {
+            return runPcsLocally(arguments);
+        }
+        ClusterOverview cluster = snapshot().cluster();
+        String node =
+                (cluster == null ? List.<NodeStatus>of() : cluster.nodes())
+                        .stream()
+                                .filter(each -> each.state() == NodeState.ONLINE && !each.witness())
+                                .map(NodeStatus::name)
+                                .findFirst()
+                                .orElseThrow(
+                                        () ->
+                                                new IOException(
+                                                        "%s is a witness, and no node that could run the command is reachable"
+                                                                .formatted(self)));
+        return send(node, arguments);
+    }
+
+    private boolean isWitness(Optional<Membership> membership) {
+        return membership
+                .flatMap(known -> known.find(self))
+                .filter(member -> member.kind() == Member.Kind.WITNESS)
+                .isPresent();
+    }
+
+    /** Runs a pcs command through the local admin socket as the requesting user. */
+    private String runPcsLocally(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("pcs"));
+        command.addAll(arguments.subList(2, arguments.size()));
+        return PlatformJson.write(BufferingCaller.ask(socket, command, Map.of("USER", arguments.get(1))));
+    }
+
+    private MachineReport localReport(boolean withCluster) throws IOException {
+        Optional<ClusterNode> node = lifecycle.node();
+        List<LinkStatus> links =
+                node.map(ClusterNode::view).map(ClusterStatusMapper::links).orElse(List.of());
+        return new MachineReport(
+                machine.status(), links, withCluster ? node.map(this::cluster).orElse(null) : null);
+    }
+
+    private ClusterOverview cluster(ClusterNode node) {
+        return ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
+    }
+
+    private synchronized PlatformSnapshot snapshot() throws IOException {
+        PlatformSnapshot known = snapshot;
+        if (known != null && System.nanoTime() - snapshotNs < FRESH_NS) {
+            return known;
+        }
+        Optional<Membership> membership = membership();
+        List<Member> members = membership.map(Membership::members).orElse(List.of());
+        boolean hasClusterState = lifecycle.node().isPresent() && !isWitness(membership);
+        List<String> request = hasClusterState ? List.of(STATUS) : List.of(STATUS, SNAPSHOT);
+        dropFormerMembers(members);
+        List<CompletableFuture<Void>> requested = new ArrayList<>();
+        for (Member member : members) {
+            if (!member.name().equals(self)) {
+                requested.add(remoteStatus(member.name()).refresh(request));
+            }
+        }
+        MachineReport own = localReport(true);
+        await(requested);
+        List<MachineReport> reports = new ArrayList<>(List.of(own));
+        members.stream()
+                .map(Member::name)
+                .filter(name -> !name.equals(self))
+                .sorted()
+                .forEach(name -> reports.add(remoteStatus(name).status()));
+        PlatformSnapshot fresh = PlatformSnapshots.of(clock.millis(), self, membership.orElse(null), reports);
+        snapshot = fresh;
+        snapshotNs = System.nanoTime();
+        return fresh;
+    }
+
+    private static void await(List<CompletableFuture<Void>> requested) {
+        try {
+            CompletableFuture.allOf(requested.toArray(CompletableFuture[]::new))
+                    .get(COLLECT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException timeout) {
+            LOG.debug("a machine did not respond in time: {}", timeout.toString());
+        } catch (InterruptedException failureCause) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Optional<Membership> membership() throws IOException {
+        Optional<ClusterNode> node = lifecycle.node();
+        return node.isPresent() ? Optional.of(node.get().state().membership()) : files.membership();
+    }
+
+    private RemoteMachineStatus remoteStatus(String name) {
+        return remotes.computeIfAbsent(name, this::createRemoteStatus);
+    }
+
+    private RemoteMachineStatus createRemoteStatus(String name) {
+        return new RemoteMachineStatus(
+                name,
+                new RemoteMachineStatus.Connector() {
+                    @Override
+                    public @Nullable EnrolChannel open() throws IOException, CommandFailure {
+                        return others.names().contains(name)
+                                ? others.connect(name, addresses(name))
+                                : null;
+                    }
+
+                    @Override
+                    public String relayed(List<String> request) throws IOException {
+                        return NodeRpcRouter.this.relayed(name, request);
+                    }
+                });
+    }
+
+    /** Closes the connections to machines that are no longer members. */
+    private void dropFormerMembers(List<Member> members) {
+        List<String> names = members.stream().map(Member::name).toList();
+        for (String name : List.copyOf(remotes.keySet())) {
+            if (!names.contains(name)) {
+                close(remotes.remove(name));
+            }
+        }
+    }
+
+    private List<String> addresses(String name) throws IOException {
+        return membership()
+                .flatMap(membership -> membership.find(name))
+                .map(Member::addresses)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "'%s' is not a machine of this cluster".formatted(name)));
+    }
+
+    private String send(String name, List<String> request) throws IOException {
+        if (name.equals(self)) {
+            return dispatch(request);
+        }
+        try {
+            return others.names().contains(name) ? sendDirectly(name, request) : relayed(name, request);
+        } catch (CommandFailure unreadable) {
+            throw new IOException(unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private String sendDirectly(String name, List<String> request) throws IOException {
+        try {
+            EnrolReply reply =
+                    others.send(name, addresses(name), new EnrolRequest.Forward(request));
+            if (reply instanceof EnrolReply.Output output && output.exit() == 0) {
+                return output.output();
+            }
+            throw new IOException(
+                    reply instanceof EnrolReply.Output output
+                            ? output.errors()
+                            : name + " sent an unexpected reply type");
+        } catch (CommandFailure failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    /** Sends a request through another member. Machines that were set up from one machine may know only that one. */
+    private String relayed(String name, List<String> request) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(RELAY, name));
+        arguments.addAll(request);
+        IOException failure =
+                new IOException(
+                        ("%s is not known to this machine or to any reachable one: run aplomb"
+ + " host auth %s")
+                                .formatted(name, name));
+        for (Member member : membership().map(Membership::members).orElse(List.of())) {
+            String via = member.name();
+            try {
+                if (!via.equals(self) && !via.equals(name) && others.names().contains(via)) {
+                    return sendDirectly(via, arguments);
+                }
+            } catch (IOException | CommandFailure refused) {
+                failure.addSuppressed(refused);
+                LOG.debug("cannot reach {} through {}", name, via);
+            }
+        }
+        throw failure;
+    }
+
+    private static void close(@Nullable RemoteMachineStatus remote) {
+        try {
+            if (remote != null) {
+                remote.close();
+            }
+        } catch (IOException failureCause) {
+            LOG.debug("a connection was already closed: {}", failureCause.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        remotes.values().forEach(NodeRpcRouter::close);
+    }
+}

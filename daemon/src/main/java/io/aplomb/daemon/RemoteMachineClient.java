@@ -1,0 +1,160 @@
+package io.aplomb.daemon;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.join.EnrolException;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.KnownHosts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Client for other machines: maintains the known hosts, authenticates new ones and sends requests. */
+final class RemoteMachineClient {
+    /** Request timeout. It allows a stopping node to move its resources first. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
+
+    private final EnrolClient client;
+    private final EnrolTokens tokens;
+    private final KnownHosts known;
+
+    RemoteMachineClient(String self, Path state, EnrolTokens tokens) throws IOException {
+        this.client = new EnrolClient(self, state);
+        this.tokens = tokens;
+        this.known = new KnownHosts(state);
+    }
+
+    /** Authenticates a host, unless it is already known and no token is given. @param explicitToken a token; if none is given or configured, the user is prompted */
+    void authenticate(String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
+            throws CommandFailure {
+        try {
+            if (explicitToken.isEmpty() && known.fingerprint(host).isPresent()) {
+                return;
+            }
+            authenticated(host, addresses, explicitToken, call).close();
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Authenticates a host and returns the connection, which the caller must close. */
+    EnrolChannel authenticated(
+            String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
+            throws CommandFailure {
+        try {
+            Optional<String> token = tokens.outgoing(explicitToken, host);
+            if (token.isEmpty()) {
+                token =
+                        call.caller()
+                                .ask(
+                                        "Token of %s (create it there with: aplomb cluster token): "
+                                                .formatted(host),
+                                        true);
+            }
+            if (token.isEmpty() || token.get().isBlank()) {
+                throw CommandFailure.because(
+                        "%s is not known, and there is no token for it".formatted(host),
+                        "  create one there: aplomb cluster token",
+                        "  and pass it here: aplomb host auth %s -p TOKEN".formatted(host));
+            }
+            return client.authenticate(host, socketAddress(host, addresses), token.get().strip());
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Removes a host from the known hosts. */
+    void deauthenticate(String host) throws CommandFailure {
+        try {
+            if (!known.remove(host)) {
+                throw CommandFailure.because("host '%s' is not known".formatted(host));
+            }
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Returns the fingerprints of the known hosts by name. */
+    Map<String, String> fingerprints() throws CommandFailure {
+        try {
+            return known.all();
+        } catch (IOException failed) {
+            throw failure("the known hosts", failed);
+        }
+    }
+
+    /** Returns the names of the known hosts. */
+    List<String> names() throws CommandFailure {
+        try {
+            return List.copyOf(known.all().keySet());
+        } catch (IOException failed) {
+            throw failure("the known hosts", failed);
+        }
+    }
+
+    /** Connects to a known host. */
+    EnrolChannel connect(String host, List<String> addresses) throws CommandFailure {
+        try {
+            return client.connect(host, socketAddress(host, addresses));
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Sends a request on a connection and converts a refusal into a failure. */
+    static EnrolReply send(EnrolChannel channel, EnrolRequest request) throws CommandFailure {
+        try {
+            EnrolReply reply = channel.call(request, TIMEOUT);
+            if (reply instanceof EnrolReply.Refused refused) {
+                throw CommandFailure.because(refused.reason());
+            }
+            return reply;
+        } catch (IOException failed) {
+            throw failure(channel.host(), failed);
+        }
+    }
+
+    /** Sends a single request on a new connection. */
+    EnrolReply send(String host, List<String> addresses, EnrolRequest request)
+            throws CommandFailure {
+        try (EnrolChannel channel = connect(host, addresses)) {
+            return send(channel, request);
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    EnrolClient client() {
+        return client;
+    }
+
+    static InetSocketAddress socketAddress(String host, List<String> addresses) throws UnknownHostException {
+        String address = addresses.isEmpty() ? host : addresses.getFirst();
+        return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
+    }
+
+    static CommandFailure failure(String host, IOException failed) {
+        return switch (failed) {
+            case EnrolException enrolFailure -> CommandFailure.because(String.valueOf(enrolFailure.getMessage()));
+            case UnknownHostException _ ->
+                    CommandFailure.because(
+                            "the name '%s' cannot be resolved".formatted(host),
+                            "  specify its address: %s addr=ADDRESS".formatted(host));
+            case java.net.ConnectException _ ->
+                    CommandFailure.because(
+                            "%s: no daemon is listening there: %s".formatted(host, failed.getMessage()),
+                            "  start it there: systemctl start aplomb-cluster, or: aplomb daemon");
+            default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
+        };
+    }
+}

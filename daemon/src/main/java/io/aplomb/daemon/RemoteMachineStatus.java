@@ -1,0 +1,138 @@
+package io.aplomb.daemon;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.host.control.PlatformJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Cached status of another machine. It is refreshed on a separate thread over a persistent connection, one request at a time, so that a hung machine ties up no more than that. Thread-safe. */
+final class RemoteMachineStatus implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** Maximum age of a cached status. The console polls once per second. */
+    private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A machine whose last response is older than this counts as unreachable. It exceeds the request timeout. */
+    private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final String name;
+    private final Connector connector;
+    private MachineReport last;
+    private long lastNs;
+    private boolean queried;
+    private boolean responding;
+    private @Nullable CompletableFuture<Void> inFlight;
+    private volatile @Nullable EnrolChannel channel;
+
+    /** Means of reaching a machine. */
+    interface Connector {
+        /** Opens a connection, or returns null if this machine does not know the other. */
+        @Nullable EnrolChannel open() throws IOException, CommandFailure;
+
+        /** Sends a request through a third machine. */
+        String relayed(List<String> request) throws IOException;
+    }
+
+    RemoteMachineStatus(String name, Connector connector) {
+        this.name = name;
+        this.connector = connector;
+        this.last = MachineReport.unknown(name);
+    }
+
+    /** Refreshes the status, unless a refresh is in progress or has just finished. @param request the request that returns a {@link MachineReport} @return a future that completes when the refresh succeeds or fails, or immediately if the machine did not respond last time, so that callers do not wait for it */
+    synchronized CompletableFuture<Void> refresh(List<String> request) {
+        CompletableFuture<Void> result = inFlight;
+        if (result == null) {
+            if (responding && System.nanoTime() - lastNs < FRESH_NS) {
+                return CompletableFuture.completedFuture(null);
+            }
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            result = done;
+            inFlight = done;
+            Thread _ = Thread.ofVirtual().name("ask-" + name).start(() -> refresh(request, done));
+        }
+        return responding || !queried ? result : CompletableFuture.completedFuture(null);
+    }
+
+    private void refresh(List<String> request, CompletableFuture<Void> done) {
+        MachineReport result = null;
+        try {
+            result = PlatformJson.read(fetch(request), MachineReport.class);
+        } catch (IOException | CommandFailure failure) {
+            LOG.debug("cannot get the status of {}: {}", name, failure.getMessage());
+        } finally {
+            synchronized (this) {
+                queried = true;
+                responding = result != null;
+                lastNs = System.nanoTime();
+                last = result == null ? last.asUnreachable() : result;
+                inFlight = null;
+            }
+            done.complete(null);
+        }
+    }
+
+    /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
+    private String fetch(List<String> request) throws IOException, CommandFailure {
+        EnrolChannel known = channel;
+        if (known != null) {
+            try {
+                return fetch(known, request);
+            } catch (IOException closed) {
+                drop(known);
+            }
+        }
+        EnrolChannel opened = connector.open();
+        if (opened == null) {
+            return connector.relayed(request);
+        }
+        channel = opened;
+        try {
+            return fetch(opened, request);
+        } catch (IOException failed) {
+            drop(opened);
+            throw failed;
+        }
+    }
+
+    private void drop(EnrolChannel closed) throws IOException {
+        channel = null;
+        closed.close();
+    }
+
+    private static String fetch(EnrolChannel channel, List<String> request) throws IOException {
+        return switch (channel.call(new EnrolRequest.Forward(request), TIMEOUT)) {
+            case EnrolReply.Output output when output.exit() == 0 -> output.output();
+            case EnrolReply.Output output -> throw new IOException(output.errors());
+            case EnrolReply.Refused refused -> throw new IOException(refused.reason());
+            case EnrolReply.Status _, EnrolReply.Key _, EnrolReply.Done _ ->
+                    throw new IOException("unexpected reply type");
+        };
+    }
+
+    /** Returns the last known status, marked as unreachable if the machine no longer responds. */
+    synchronized MachineReport status() {
+        boolean reachable = responding && System.nanoTime() - lastNs < STALE_NS;
+        return reachable ? last : last.asUnreachable();
+    }
+
+    @Override
+    public void close() throws IOException {
+        EnrolChannel open = channel;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

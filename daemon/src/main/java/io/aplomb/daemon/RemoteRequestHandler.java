@@ -1,0 +1,53 @@
+package io.aplomb.daemon;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolHandler;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Dispatches requests from other machines: operations on this machine, forwarded console calls and requests to join its cluster. */
+final class RemoteRequestHandler implements EnrolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+
+    private final LocalMachine machine;
+    private final ClusterMachines cluster;
+    private final NodeRpcRouter platform;
+
+    RemoteRequestHandler(LocalMachine machine, ClusterMachines cluster, NodeRpcRouter platform) {
+        this.platform = platform;
+        this.machine = machine;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public EnrolReply handle(EnrolRequest request, String host) {
+        if (request instanceof EnrolRequest.Forward forward
+                && !forward.equals(EventsCommand.REQUEST)) {
+            return platform.handleRemote(forward.arguments());
+        }
+        if (!(request instanceof EnrolRequest.Join join)) {
+            return machine.handle(request, host);
+        }
+        LOG.info("{} requests to join as {} {}", host, join.node(), join.addresses());
+        Optional<String> refusal = cluster.refusal(join);
+        return refusal.isPresent() ? new EnrolReply.Refused(refusal.get()) : new EnrolReply.Done();
+    }
+
+    @Override
+    public void admit(EnrolRequest.Join join, EnrolChannel channel) throws IOException {
+        try {
+            cluster.admit(join, channel);
+            LOG.info("{} has joined the cluster", join.node());
+        } catch (CommandFailure refused) {
+            LOG.warn("{} was not admitted: {}", join.node(), String.join(" ", refused.lines()));
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon is shutting down", ended);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.aplomb.daemon.console;
+
+import io.aplomb.console.access.Role;
+import io.aplomb.console.access.TokenStore;
+import io.aplomb.console.audit.AuditLog;
+import io.aplomb.console.audit.AuditLog.Author;
+import io.aplomb.console.audit.AuditEntry;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The {@code aplomb console token} subcommands. Changes are written to the audit log, and a running console sees them on its next request. */
+final class TokenCommandRunner {
+
+    /** Takes the place of the client address in the audit log. */
+    private static final String TERMINAL = "terminal";
+
+    private final Path directory;
+    private final Author author;
+    private final PrintStream out;
+
+    /** @param directory the console's directory @param user the calling user, for the audit log */
+    TokenCommandRunner(Path directory, String user, PrintStream out) {
+        this.directory = directory;
+        this.author = new Author(user, "", TERMINAL);
+        this.out = out;
+    }
+
+    /** Runs the subcommand after {@code token}. @throws IOException with a message for the operator */
+    void run(ParseResult token) throws IOException {
+        if (!token.hasSubcommand()) {
+            throw new ParameterException(
+                    token.commandSpec().commandLine(), "Name a command, one of those below.");
+        }
+        ParseResult command = token.subcommand();
+        TokenStore tokens = new TokenStore(directory);
+        switch (command.commandSpec().name()) {
+            case ConsoleSpec.ADD -> add(tokens, command);
+            case ConsoleSpec.REMOVE -> remove(tokens, name(command));
+            default -> list(tokens);
+        }
+        out.flush();
+    }
+
+    private static String name(ParseResult command) {
+        return command.matchedPositionalValue(0, "");
+    }
+
+    private void add(TokenStore tokens, ParseResult command) throws IOException {
+        String name = name(command);
+        if (!TokenStore.isValidName(name)) {
+            throw new IOException(
+                    "'%s' is not a valid name: use at most 64 letters, digits and . _ @ -"
+                            .formatted(name));
+        }
+        Role role = command.matchedOptionValue(ConsoleSpec.ROLE, Role.VIEWER);
+        AuditEntry entry = begin("token add %s --role %s".formatted(name, role.label()));
+        Optional<String> text = tokens.add(name, role);
+        end(entry, text.isPresent());
+        out.println(
+                text.orElseThrow(
+                        () ->
+                                new IOException(
+                                        ("token '%1$s' already exists; remove it first: aplomb console token remove %1$s")
+                                                .formatted(name))));
+    }
+
+    private void remove(TokenStore tokens, String name) throws IOException {
+        AuditEntry entry = begin("token remove " + name);
+        boolean removed = tokens.remove(name);
+        end(entry, removed);
+        if (!removed) {
+            throw new IOException(
+                    "there is no token '%s'; see aplomb console token list"
+                            .formatted(name));
+        }
+    }
+
+    private AuditEntry begin(String what) throws IOException {
+        return new AuditLog(directory).begin(author, System.currentTimeMillis(), what);
+    }
+
+    private void end(AuditEntry entry, boolean done) throws IOException {
+        new AuditLog(directory).end(entry, done ? "done" : "not done");
+    }
+
+    private void list(TokenStore tokens) throws IOException {
+        for (TokenStore.Token token : tokens.tokens()) {
+            out.printf(
+                    "%-20s %-8s since %s%n",
+                    token.name(),
+                    token.role().label(),
+                    Instant.ofEpochMilli(token.madeMs()).truncatedTo(ChronoUnit.SECONDS));
+        }
+    }
+}

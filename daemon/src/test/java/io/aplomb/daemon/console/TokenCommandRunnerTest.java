@@ -1,0 +1,63 @@
+package io.aplomb.daemon.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.aplomb.console.access.Role;
+import io.aplomb.console.access.TokenStore;
+import io.aplomb.console.access.TokenStore.Token;
+import io.aplomb.console.audit.AuditLog;
+import io.aplomb.console.audit.AuditEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class TokenCommandRunnerTest {
+
+    @TempDir private Path state;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    private int run(String... arguments) {
+        var out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        Map<String, String> environment =
+                Map.of("APLOMB_STATE", state.toString(), "SUDO_USER", "marie");
+        var command =
+                new ConsoleCommand(
+                        environment,
+                        () -> {
+                            throw new AssertionError("nothing is served");
+                        },
+                        out,
+                        out);
+        CommandLine line = new CommandLine(ConsoleCommand.spec());
+        line.setCaseInsensitiveEnumValuesAllowed(true); // As the main program configures it.
+        return command.run(line.parseArgs(arguments));
+    }
+
+    @Test
+    void token_addedAndRemoved_isAuditedWithTheUser() throws IOException {
+        Path directory = state.resolve("console");
+        assertThat(run("token", "add", "backup", "--role", "operator")).isZero();
+        assertThat(output.toString(StandardCharsets.UTF_8)).startsWith("aplomb_").endsWith("\n");
+        assertThat(new TokenStore(directory).tokens())
+                .extracting(Token::name, Token::role)
+                .containsExactly(tuple("backup", Role.OPERATOR));
+        assertThat(run("token", "add", "backup")).isEqualTo(1);
+        assertThat(run("token", "remove", "backup")).isZero();
+        assertThat(new TokenStore(directory).tokens()).isEmpty();
+        assertThat(new AuditLog(directory).newest(10))
+                .allMatch(entry -> entry.who().equals("marie") && entry.from().equals("terminal"))
+                .extracting(AuditEntry::what, AuditEntry::outcome)
+                .map(Object::toString)
+                .containsExactly(
+                        "(\"token remove backup\", \"done\")",
+                        "(\"token add backup --role viewer\", \"not done\")",
+                        "(\"token add backup --role operator\", \"done\")");
+    }
+}

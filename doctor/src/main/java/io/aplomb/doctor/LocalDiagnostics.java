@@ -1,0 +1,70 @@
+package io.aplomb.doctor;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.gather.ConfigurationReader;
+import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
+import io.aplomb.doctor.gather.FactGatherer;
+import io.aplomb.doctor.gather.RunningCluster;
+import io.aplomb.host.process.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the doctor on this machine for the console, other machines and the command line. Thread-safe; a run takes several seconds. */
+public final class LocalDiagnostics {
+    /** The name of the RPC service that other machines call. */
+    public static final String SERVICE = "doctor";
+
+    private static final String FRENCH = "fr";
+    private static final String ENGLISH = "en";
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
+    private final Map<String, String> environment;
+    private final String machine;
+    private final FactGatherer gatherer;
+
+    /** @param machine this machine's name in the cluster @param version the Aplomb version */
+    public LocalDiagnostics(Map<String, String> environment, String machine, String version) {
+        this.environment = Map.copyOf(environment);
+        this.machine = machine;
+        this.gatherer = new FactGatherer(machine, version, StateDirectory.of(environment).path());
+    }
+
+    /** Returns the request for a machine's report. */
+    public static List<String> request(boolean french) {
+        return List.of(SERVICE, french ? FRENCH : ENGLISH);
+    }
+
+    /** Handles that request, given without the service name. */
+    public String handle(List<String> arguments) {
+        return new Doctor(gatherer, arguments.contains(FRENCH))
+                .report(RunningCluster.cib(environment));
+    }
+
+    /** Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints. */
+    public String json(List<Doctor.MachineResponse> responses, boolean french) {
+        return json(new Doctor(gatherer, french).platform(responses));
+    }
+
+    static String json(List<Finding> findings) {
+        return GSON.toJson(findings);
+    }
+
+    List<Finding> findings(RemoteMachines others, boolean french) {
+        return new Doctor(gatherer, french)
+                .platform(RunningCluster.cib(environment), RemoteDiagnostics.collect(others, french));
+    }
+
+    /** Checks configuration files alone, independently of the machine they are meant for. */
+    List<Finding> files(List<Path> files, boolean french) throws IOException, UnknownFileException {
+        Configurations read =
+                ConfigurationReader.ofMachine(machine, false)
+                        .read(files, OffsetDateTime.now(ZoneId.systemDefault()));
+        return new Doctor(gatherer, french).files(read);
+    }
+}

@@ -1,0 +1,139 @@
+package io.aplomb.host.control;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.logging.LogLine;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+
+/** Finds this machine's Aplomb processes by their control sockets and sends them requests. Thread-safe. */
+public final class ControlSocketDirectory {
+
+    /** Processes respond within milliseconds; a suspended one must not delay the others. */
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Long enough for a virtual IP handover or a reload. */
+    private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Supplier<List<Path>> directories;
+
+    /** @param environment locates the runtime directories */
+    public ControlSocketDirectory(Map<String, String> environment) {
+        this(() -> RuntimeDirectory.all(environment));
+    }
+
+    private ControlSocketDirectory(Supplier<List<Path>> directories) {
+        this.directories = directories;
+    }
+
+    /** Returns a view of the current user's processes only, for callers that must not trust other users. */
+    public static ControlSocketDirectory ofCurrentUser(Map<String, String> environment) {
+        return new ControlSocketDirectory(() -> RuntimeDirectory.of(environment).stream().toList());
+    }
+
+    /** Returns the status of every process that responds, ordered by socket name. */
+    public List<ProcessStatusReport> statuses() {
+        List<Callable<ProcessStatusReport>> calls = new ArrayList<>();
+        for (Path socket : sockets()) {
+            calls.add(() -> ask(socket, List.of(ControlSocket.STATUS), ProcessStatusReport.class));
+        }
+        return ParallelCalls.invokeAll(calls, STATUS_TIMEOUT).stream().flatMap(Optional::stream).toList();
+    }
+
+    /** Returns the components that have only stale sockets of dead processes. */
+    public List<String> dead() {
+        Map<String, Boolean> allStale = new TreeMap<>();
+        for (Path socket : sockets()) {
+            allStale.merge(
+                    ControlSocketFiles.component(socket), ControlSocketFiles.isStale(socket), Boolean::logicalAnd);
+        }
+        return allStale.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Sends an action to every process and combines the results of those it applies to. @param author the user who requested it @return empty if it applies to nothing on this machine */
+    public Optional<ActionOutcome> act(Action action, String author) {
+        List<String> arguments = List.of(ControlSocket.ACT, PlatformJson.write(action), author);
+        List<Callable<Optional<ActionOutcome>>> calls = new ArrayList<>();
+        for (Path socket : sockets()) {
+            calls.add(() -> outcome(socket, arguments));
+        }
+        return combine(
+                ParallelCalls.invokeAll(calls, ACTION_TIMEOUT).stream()
+                        .flatMap(Optional::stream)
+                        .flatMap(Optional::stream)
+                        .toList());
+    }
+
+    /** Combines outcomes into one that is done only if all are; empty if there are none. */
+    public static Optional<ActionOutcome> combine(List<ActionOutcome> outcomes) {
+        if (outcomes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ActionOutcome(
+                        outcomes.stream().allMatch(ActionOutcome::done),
+                        String.join(
+                                "\n", outcomes.stream().map(ActionOutcome::text).distinct().toList())));
+    }
+
+    /** Makes a process reload its configuration. @throws IOException if no process with that PID responds */
+    public ActionOutcome reload(long processId) throws IOException {
+        return ask(socket(processId), List.of(ControlSocket.RELOAD), ActionOutcome.class);
+    }
+
+    /** Asks a process to validate new content for one of its configuration files. @throws IOException if no process with that PID responds */
+    public ActionOutcome check(long processId, Path file, byte[] content) throws IOException {
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        return ask(socket(processId), List.of(ControlSocket.CHECK, file.toString(), text), ActionOutcome.class);
+    }
+
+    /** Returns a process's recent log lines, oldest first. */
+    public List<LogLine> log(long processId) throws IOException {
+        return List.of(ask(socket(processId), List.of(ControlSocket.LOG_LINES), LogLine[].class));
+    }
+
+    private Path socket(long processId) throws IOException {
+        for (Path socket : sockets()) {
+            if (ControlSocketFiles.pid(socket) == processId) {
+                return socket;
+            }
+        }
+        throw new IOException("no process %d of this program answers".formatted(processId));
+    }
+
+    private List<Path> sockets() {
+        return directories.get().stream()
+                .flatMap(directory -> ControlSocketFiles.sockets(directory).stream())
+                .toList();
+    }
+
+    /** Sends an action to one process. An error response counts as a failed outcome, so that it is reported. */
+    private static Optional<ActionOutcome> outcome(Path socket, List<String> arguments) throws IOException {
+        BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
+        return switch (result.code()) {
+            case ControlSocket.OK -> Optional.of(PlatformJson.read(result.output(), ActionOutcome.class));
+            case ControlSocket.NOT_APPLICABLE -> Optional.empty();
+            default -> Optional.of(new ActionOutcome(false, result.errors()));
+        };
+    }
+
+    private static <T> T ask(Path socket, List<String> arguments, Class<T> type) throws IOException {
+        BufferingCaller.CommandResult result = BufferingCaller.ask(socket, arguments, Map.of());
+        if (result.code() != ControlSocket.OK) {
+            throw new IOException(result.errors());
+        }
+        return PlatformJson.read(result.output(), type);
+    }
+}

@@ -1,0 +1,126 @@
+package io.aplomb.host.control;
+
+import io.aplomb.host.process.StateLocation;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Locates the runtime directory that holds the control sockets of a machine's processes. */
+public final class RuntimeDirectory {
+
+    /** The environment variable that names the directory; {@value #OFF} disables it. */
+    public static final String VARIABLE = "APLOMB_RUN";
+
+    /** The value that disables control sockets. */
+    public static final String OFF = "off";
+
+    /** The name {@code run} is already used for agents. */
+    private static final String NODE_SUBDIRECTORY = "desks";
+
+    private static final String NAME = "aplomb";
+    private static final Path SYSTEM_DIRECTORY = Path.of("/run/aplomb");
+    private static final Path USER_DIRECTORIES = Path.of("/run/user");
+    private static final Path TEMPORARY = Path.of("/tmp");
+
+    /** There is one per logged-in user; real machines have far fewer. */
+    private static final int MAX_DIRECTORIES = 256;
+
+    private RuntimeDirectory() {}
+
+    /** Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else {@code desks} in the node's state directory, else the system-wide directory for root and a per-user one for others. @return empty if control sockets are disabled */
+    public static Optional<Path> of(Map<String, String> environment) {
+        Optional<Optional<Path>> named = named(environment);
+        if (named.isPresent()) {
+            return named.get();
+        }
+        if (isRoot()) {
+            return Optional.of(SYSTEM_DIRECTORY);
+        }
+        String runtime = environment.getOrDefault("XDG_RUNTIME_DIR", "");
+        return Optional.of(
+                runtime.isEmpty()
+                        ? TEMPORARY.resolve(NAME + "-" + System.getProperty("user.name", ""))
+                        : Path.of(runtime, NAME));
+    }
+
+    /** Returns the directories to search for processes. Root sees those of all users. */
+    static List<Path> all(Map<String, String> environment) {
+        List<Path> directories = new ArrayList<>(of(environment).stream().toList());
+        if (isRoot() && named(environment).isEmpty()) {
+            directories.addAll(inside(USER_DIRECTORIES, "*", NAME));
+            directories.addAll(inside(TEMPORARY, NAME + "-*", ""));
+        }
+        return directories;
+    }
+
+    /** Returns the directory set by the environment. The outer optional is empty if none is set, the inner one if sockets are disabled. */
+    private static Optional<Optional<Path>> named(Map<String, String> environment) {
+        String named = environment.getOrDefault(VARIABLE, "");
+        if (!named.isEmpty()) {
+            return Optional.of(
+                    named.equals(OFF)
+                            ? Optional.empty()
+                            : Optional.of(Path.of(named).toAbsolutePath()));
+        }
+        Optional<Path> state = StateLocation.ofNode(environment);
+        return state.isEmpty()
+                ? Optional.empty()
+                : Optional.of(state.map(path -> path.resolve(NODE_SUBDIRECTORY)));
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name", "").equals("root");
+    }
+
+    private static List<Path> inside(Path directory, String pattern, String below) {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, pattern)) {
+            for (Path entry : entries) {
+                Path candidate = below.isEmpty() ? entry : entry.resolve(below);
+                if (found.size() < MAX_DIRECTORIES
+                        && Files.isDirectory(candidate, LinkOption.NOFOLLOW_LINKS)) {
+                    found.add(candidate);
+                }
+            }
+        } catch (IOException unreadable) {
+            return found;
+        }
+        return found;
+    }
+
+    /** Creates the directory if it is missing. @throws IOException if that fails, or if other users could place sockets in it; in /tmp another user may have created it first */
+    static void create(Path directory) throws IOException {
+        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Path parent = directory.getParent();
+            if (parent != null) {
+                Files.createDirectories(parent);
+            }
+            String permissions = directory.equals(SYSTEM_DIRECTORY) ? "rwxr-xr-x" : "rwx------";
+            Files.createDirectories(
+                    directory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString(permissions)));
+        }
+        PosixFileAttributes attributes =
+                Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        Set<PosixFilePermission> open = attributes.permissions();
+        String owner = attributes.owner().getName();
+        boolean own = owner.equals(System.getProperty("user.name", "")) || owner.equals("root");
+        if (!attributes.isDirectory()
+                || !own
+                || open.contains(PosixFilePermission.GROUP_WRITE)
+                || open.contains(PosixFilePermission.OTHERS_WRITE)) {
+            throw new IOException(directory + " is not private to this user");
+        }
+    }
+}

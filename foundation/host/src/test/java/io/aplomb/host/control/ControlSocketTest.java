@@ -1,0 +1,133 @@
+package io.aplomb.host.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.ActionOutcome;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ControlSocketTest {
+
+    private static final long OWN = ProcessHandle.current().pid();
+
+    @TempDir private Path directory;
+    private Path folder;
+    private Map<String, String> environment;
+
+    @BeforeEach
+    void name() {
+        folder = directory.resolve("run");
+        environment = Map.of(RuntimeDirectory.VARIABLE, folder.toString());
+    }
+
+    /** A service with one virtual IP and an invalid configuration. */
+    private record FakeService(String component, String virtualIp) implements ManagedService {
+        @Override
+        public ProcessStatusReport status() {
+            return ProcessStatusReport.of(component, List.of("/etc/" + component + ".conf"));
+        }
+
+        @Override
+        public Optional<ActionOutcome> act(Action action, String author) throws IOException {
+            if (virtualIp.isEmpty()) {
+                throw new IOException("the kernel refuses");
+            }
+            return action instanceof Action.HandOver(String requests) && requests.equals(virtualIp)
+                    ? Optional.of(new ActionOutcome(true, virtualIp + " handed over by " + author))
+                    : Optional.empty();
+        }
+
+        @Override
+        public ActionOutcome reload() {
+            return new ActionOutcome(false, "line 3: unknown word");
+        }
+
+        @Override
+        public ActionOutcome check(Path file, byte[] content) {
+            return new ActionOutcome(content.length == 2, file + " of " + content.length);
+        }
+    }
+
+    @Test
+    void processes_ofOneMachine_areFoundAndHandleTheirActions() throws IOException {
+        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"));
+                ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_2"));
+                ControlSocket _ = ControlSocket.open(environment, "proxy", new FakeService("proxy", "none"))) {
+            ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
+
+            assertThat(sockets.statuses())
+                    .extracting(ProcessStatusReport::component)
+                    .containsExactly("proxy", "vrrp", "vrrp");
+            assertThat(sockets.act(new Action.HandOver("VI_2"), "anna"))
+                    .contains(new ActionOutcome(true, "VI_2 handed over by anna"));
+            assertThat(sockets.act(new Action.HandOver("VI_3"), "anna")).isEmpty();
+            assertThat(sockets.reload(OWN)).isEqualTo(new ActionOutcome(false, "line 3: unknown word"));
+            assertThat(sockets.check(OWN, Path.of("/a b"), new byte[] {'\n', (byte) 0xe9}))
+                    .isEqualTo(new ActionOutcome(true, "/a b of 2"));
+            assertThatThrownBy(() -> sockets.reload(1)).hasMessageContaining("no process 1");
+        }
+        assertThat(new ControlSocketDirectory(environment).statuses()).isEmpty();
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void action_thatFails_isReportedAsNotDone() {
+        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", ""))) {
+            assertThat(new ControlSocketDirectory(environment).act(new Action.HandOver("VI_1"), "anna"))
+                    .contains(new ActionOutcome(false, "the kernel refuses"));
+        }
+    }
+
+    @Test
+    void socket_ofAKilledProcess_marksItDeadUntilReplaced() throws Exception {
+        Process ended = new ProcessBuilder("true").start();
+        assertThat(ended.waitFor()).isZero();
+        RuntimeDirectory.create(folder);
+        Path left = folder.resolve("proxy-" + ended.pid() + ".sock");
+        try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.bind(UnixDomainSocketAddress.of(left));
+        }
+        assertThat(left).exists();
+
+        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
+            assertThat(new ControlSocketDirectory(environment).dead()).containsExactly("proxy");
+        }
+        try (ControlSocket _ = ControlSocket.open(environment, "proxy", new FakeService("proxy", "VI_1"))) {
+            assertThat(new ControlSocketDirectory(environment).dead()).isEmpty();
+            assertThat(left).doesNotExist();
+            assertThat(new ControlSocketDirectory(environment).statuses()).hasSize(1);
+        }
+    }
+
+    @Test
+    void directory_thatOthersMayWriteTo_isNotUsed() throws IOException {
+        Files.createDirectory(folder);
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        try (ControlSocket _ = ControlSocket.open(environment, "vrrp", new FakeService("vrrp", "VI_1"))) {
+            assertThat(folder).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void directory_dependsOnTheEnvironment() {
+        assertThat(RuntimeDirectory.of(Map.of("APLOMB_RUN", "off"))).isEmpty();
+        assertThat(RuntimeDirectory.of(Map.of("APLOMB_STATE", "/srv/n1")))
+                .contains(Path.of("/srv/n1/desks"));
+        assertThat(RuntimeDirectory.of(Map.of("APLOMB_STATE", "/srv/n1", "APLOMB_RUN", "/srv/run")))
+                .contains(Path.of("/srv/run"));
+    }
+}

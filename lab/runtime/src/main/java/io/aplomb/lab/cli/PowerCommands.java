@@ -1,0 +1,79 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.LabService;
+import io.aplomb.lab.machine.Signal;
+import java.io.IOException;
+
+/** Implements the lab commands {@code start}, {@code stop}, {@code kill}, {@code pause} and {@code resume}. */
+final class PowerCommands {
+    private PowerCommands() {}
+
+    /** Applies a command to a machine and returns a one-line result. */
+    static String machine(String command, LabMachine machine) throws IOException {
+        String name = machine.name();
+        if (command.equals("start")) {
+            if (machine.isOn()) {
+                throw new IOException(name + " is already on");
+            }
+            machine.boot();
+            machine.services().awaitReady();
+            return name + " has booted, and its services are ready";
+        }
+        if (!machine.isOn()) {
+            throw new IOException(name + " is off; `aplomb lab start " + name + "` boots it");
+        }
+        return switch (command) {
+            case "kill" -> {
+                machine.powerOff();
+                yield name + " has lost its power";
+            }
+            case "stop" -> {
+                machine.services().stopAll();
+                machine.powerOff();
+                yield name + " has stopped its services and is off";
+            }
+            case "pause" -> {
+                machine.signalAll(Signal.STOP);
+                yield name + " hangs: all of its processes are stopped (SIGSTOP)";
+            }
+            case "resume" -> {
+                machine.signalAll(Signal.CONT);
+                yield name + " has resumed";
+            }
+            default -> throw new IllegalArgumentException("unknown lab command '" + command + "'");
+        };
+    }
+
+    /** Applies a command to a service and returns a one-line result. */
+    static String service(String command, String name, LabService service) throws IOException {
+        if (command.equals("start")) {
+            service.start();
+            service.awaitReady();
+            return name + " runs and is ready";
+        }
+        if (!service.isAlive()) {
+            throw new IOException(name + " does not run; `aplomb lab start " + name + "` starts it");
+        }
+        var process = service.process().orElseThrow();
+        return switch (command) {
+            case "kill" -> {
+                process.killAll();
+                yield name + " was killed (SIGKILL)";
+            }
+            case "stop" -> {
+                service.stop();
+                yield name + " has stopped";
+            }
+            case "pause" -> {
+                process.signal(Signal.STOP);
+                yield name + " hangs (SIGSTOP)";
+            }
+            case "resume" -> {
+                process.signal(Signal.CONT);
+                yield name + " has resumed";
+            }
+            default -> throw new IllegalArgumentException("unknown lab command '" + command + "'");
+        };
+    }
+}

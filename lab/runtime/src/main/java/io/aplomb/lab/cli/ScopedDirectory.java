@@ -1,0 +1,32 @@
+package io.aplomb.lab.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs a program with a temporary directory that is removed when the program exits, even if it is killed. */
+public final class ScopedDirectory {
+    /** The shell discards its own output, because reporting a killed program on a closed pipe could kill it. Exiting processes may still write files, so it retries the removal for ten seconds. */
+    private static final String WRAPPER_SCRIPT =
+            """
+            exec 3>&1 4>&2 >/dev/null 2>&1
+            rm -rf -- "$0"
+            mkdir -m 700 -- "$0" && (exec "$@" >&3 2>&4 3>&- 4>&-)
+            code=$?
+            tries=0
+            until rm -rf -- "$0" || [ "$tries" -ge 100 ]; do
+              tries=$((tries + 1))
+              sleep 0.1
+            done
+            exit $code
+            """;
+
+    private ScopedDirectory() {}
+
+    /** Returns the command that creates the empty directory and runs the program. @param directory any existing content is removed first */
+    public static List<String> command(Path directory, List<String> program) {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", WRAPPER_SCRIPT, directory.toString()));
+        command.addAll(program);
+        return command;
+    }
+}

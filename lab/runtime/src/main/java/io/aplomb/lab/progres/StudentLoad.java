@@ -1,0 +1,93 @@
+package io.aplomb.lab.progres;
+
+import io.aplomb.lab.machine.LabMachine;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Controls the example application's load generator on a lab machine. The generator replies to each input line with its statistics, and finally verifies that the database holds every registration exactly once. Not thread-safe. */
+final class StudentLoad implements AutoCloseable {
+
+    private static final String SITE = "http://192.168.112.180/";
+    private static final String DATABASE =
+            "jdbc:postgresql://192.168.112.175/postgres?user=progres&password=progres";
+
+    private final Process process;
+    private final BufferedReader replies;
+    private final Writer commands;
+
+    private StudentLoad(Process process) {
+        this.process = process;
+        this.replies = process.inputReader(StandardCharsets.UTF_8);
+        this.commands = process.outputWriter(StandardCharsets.UTF_8);
+    }
+
+    /** Statistics since the last {@link #resetStatistics}. @param failures requests that had to be retried @param longestWaitMs the longest time from a student's first attempt to a successful response @param waiting students who are waiting noticeably, or whose last attempt failed @param registered acknowledged registrations */
+    record LoadStatistics(
+            long requests, long failures, long longestWaitMs, long waiting, long registered) {}
+
+    /** The result of the final database check. @param text the load generator's output */
+    record Verification(boolean isGood, String text) {}
+
+    static StudentLoad start(LabMachine machine, Path example) throws IOException {
+        List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
+        command.addAll(List.of(example.resolve("load").toString(), SITE, DATABASE));
+        Path errorLog = machine.directory().resolve("students.log");
+        return new StudentLoad(new ProcessBuilder(command).redirectError(errorLog.toFile()).start());
+    }
+
+    /** Resets the statistics. */
+    void resetStatistics() throws IOException {
+        var _ = send("begin");
+    }
+
+    LoadStatistics statistics() throws IOException {
+        return send("look");
+    }
+
+    private LoadStatistics send(String command) throws IOException {
+        commands.write(command + "\n");
+        commands.flush();
+        String line = replies.readLine();
+        if (line == null) {
+            throw new IOException("the load generator has exited");
+        }
+        Map<String, String> values = new HashMap<>();
+        for (String token : line.split(" ")) {
+            int equal = token.indexOf('=');
+            values.put(token.substring(0, Math.max(equal, 0)), token.substring(equal + 1));
+        }
+        return new LoadStatistics(
+                number(values, "requests"),
+                number(values, "failures"),
+                number(values, "longest-wait-ms"),
+                number(values, "waiting"),
+                number(values, "registered"));
+    }
+
+    private static long number(Map<String, String> values, String name) throws IOException {
+        return Optional.ofNullable(values.get(name))
+                .filter(token -> token.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .orElseThrow(() -> new IOException("the load generator did not report " + name));
+    }
+
+    /** Stops new arrivals, waits for the current students to finish, and verifies the database. */
+    Verification finish() throws IOException, InterruptedException {
+        commands.close();
+        List<String> last = replies.lines().toList();
+        return new Verification(process.waitFor() == 0, String.join("; ", last));
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+    }
+}

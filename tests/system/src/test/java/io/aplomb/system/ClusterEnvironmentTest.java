@@ -1,0 +1,74 @@
+package io.aplomb.system;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.system.cluster.ClusterUnderLoad;
+import io.aplomb.system.cluster.MachineClock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a cluster under load with faults in its environment: wrong clocks and full disks. */
+@EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
+class ClusterEnvironmentTest {
+    private static final long DAY_S = 86_400;
+
+    @TempDir private Path directory;
+
+    private ClusterLab lab() throws Exception {
+        return ClusterLab.boot(
+                directory, Launcher.built(), List.of("n1", "n2", "n3"), List.of("192.168.1."));
+    }
+
+    @Test
+    void clocksJump_nothingMovesAndTakeoversWork() throws Exception {
+        try (ClusterLab lab = lab()) {
+            for (LabMachine machine : lab.machines()) {
+                var _ = MachineClock.install(machine);
+            }
+            try (ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
+                LabMachine holder = cluster.holder();
+                MachineClock.of(holder).jump(DAY_S);
+                MachineClock.of(cluster.others(holder).getFirst()).jump(-DAY_S);
+                cluster.awaitHealthy();
+                lab.daemon(holder).kill();
+                cluster.awaitTakeover(holder);
+                lab.startDaemon(holder);
+                cluster.awaitHealthy();
+            }
+        }
+    }
+
+    @Test
+    void fullDisk_neverRunsASecondCopyAndRecovers() throws Exception {
+        try (ClusterLab lab = lab()) {
+            for (LabMachine machine : lab.machines()) {
+                Path state = Files.createDirectories(machine.directory().resolve("state"));
+                machine.runChecked(
+                        "mount",
+                        "-t",
+                        "tmpfs",
+                        "-o",
+                        "size=64m,mode=700",
+                        "tmpfs",
+                        state.toString());
+            }
+            try (ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
+                LabMachine holder = cluster.holder();
+                Path filler = holder.directory().resolve("state/filler");
+                holder.run("dd", "if=/dev/zero", "of=" + filler, "bs=64k");
+                // Wait for several changes that this machine cannot persist.
+                cluster.awaitChanges(10);
+                cluster.awaitTakeover(holder);
+                cluster.assertNeverTwice();
+                holder.runChecked("rm", filler.toString());
+                lab.daemon(holder).kill();
+                lab.startDaemon(holder);
+                cluster.awaitHealthy();
+            }
+        }
+    }
+}

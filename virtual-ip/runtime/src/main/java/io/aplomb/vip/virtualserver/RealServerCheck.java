@@ -1,0 +1,34 @@
+package io.aplomb.vip.virtualserver;
+
+import io.aplomb.vip.lvs.pool.VirtualServerState;
+import io.aplomb.vip.model.Checker;
+import java.io.IOException;
+import java.util.OptionalInt;
+
+/** Single health check of a real server. May block; runs on a virtual thread that is stopped by interruption. */
+interface RealServerCheck {
+
+    /** Runs the check. @throws IOException if the server is unreachable; the message gives the reason */
+    Result run() throws IOException, InterruptedException;
+
+    /** Result of a check. @param text description for the log @param status a program's exit status, which may set a weight ({@link VirtualServerState#weightChange}); empty for other checks */
+    record Result(boolean success, String text, OptionalInt status) {
+        static Result passed(String text) {
+            return new Result(true, text, OptionalInt.empty());
+        }
+
+        static Result failed(String text) {
+            return new Result(false, text, OptionalInt.empty());
+        }
+    }
+
+    /** Returns the configuration keyword of a check, for messages. */
+    static String keyword(Checker checker) {
+        return switch (checker) {
+            case Checker.Tcp _ -> "TCP_CHECK";
+            case Checker.Http http -> http.tls() ? "SSL_GET" : "HTTP_GET";
+            case Checker.Misc _ -> "MISC_CHECK";
+            case Checker.Dns _ -> "DNS_CHECK";
+        };
+    }
+}
